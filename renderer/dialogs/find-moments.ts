@@ -58,8 +58,10 @@ export function sentenceEntries(
   const textOf = (line: LogLine) => writer.text(line, { servers: run.nodes, periods });
   const brief = new BriefLog(run.protocol, { ...session, isLesson, only: null, textOf });
   // The log may begin later than the periods that the window knows.
-  const acts = periods.flatMap(({ actEnd, from, act }) =>
-    actEnd === 0 || actEnd > log.first ? [] : eventLine('act', { seq: actEnd - 1, at: from }, () => ({ words: [act] })),
+  const acts = periods.flatMap(({ actEnd, from, title }) =>
+    actEnd === 0 || actEnd > log.first
+      ? []
+      : eventLine('act', { seq: actEnd - 1, at: from }, () => ({ words: [title] })),
   );
   // A line shortens a log's command, which can be found in full.
   const decisions = [...(run.hasLogs ? world.chosen.values() : [])].map((one) =>

@@ -15,7 +15,7 @@ export function useLineTexts(moment: Readonly<Ref<number>>): (line: LogLine) => 
       periods.all.length > periods.shown.length
         ? [...periods.shown, ...periods.all.slice(periods.shown.length)]
         : periods.shown,
-    (a, b) => a.seq === b.seq && a.act === b.act && a.actEnd === b.actEnd,
+    (a, b) => a.seq === b.seq && a.title === b.title && a.actEnd === b.actEnd,
   );
   const cache = computed(() => ({
     writer: new LineWriter(run.protocol),

@@ -56,7 +56,7 @@ watch(showsLines, async (isOpen) => {
           :aria-expanded="canUnfold ? isUnfolded : undefined"
           @click="canUnfold ? (isUnfolded = !isUnfolded) : seek()"
         >
-          <NodeText :text="shownText(period.act, run.withholds)" />
+          <NodeText :text="shownText(period.title, run.withholds)" />
           <component :is="isUnfolded ? ChevronDown : ChevronRight" v-if="canUnfold" aria-hidden="true" />
         </button>
       </h3>

@@ -90,7 +90,7 @@ const hover = computed(() => {
         ? `step ${step}`
         : `${told.length === 0 ? 'about ' : ''}${momentText(at, told.length === 0 ? 1 : 3)}`,
     event: unit === 1 ? `event ${countText((told[0]?.seq ?? seq - 1) + 1)}` : '',
-    period: props.veiled || told.length > 0 ? undefined : props.periods.findLast((one) => one.seq < seq)?.act,
+    period: props.veiled || told.length > 0 ? undefined : props.periods.findLast((one) => one.seq < seq)?.title,
     told: told.slice(0, TOOLTIP_MARKS_MAX),
     more: Math.max(0, (cluster?.count ?? 0) - TOOLTIP_MARKS_MAX),
   };

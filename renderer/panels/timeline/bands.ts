@@ -33,12 +33,12 @@ export function placeBands(
 ): PeriodBand[] {
   const end = isVeiled ? position : total;
   const xOf = (seq: number): number => trackXOf(Math.min(seq, end), total, width);
-  return periods.flatMap(({ seq, actEnd, kind, act }, i) => {
+  return periods.flatMap(({ seq, actEnd, kind, title }, i) => {
     const [left, right] = [xOf(seq + 1), xOf((periods[i + 1]?.seq ?? end) + 1)];
     if (kind === 'start' || right - left < 2) return [];
     const labelX = xOf(actEnd) + MARK_ROOM;
     const room = right - labelX - 2;
-    const hasLabel = actEnd <= position && (room >= CUT_LABEL_MIN || textWidth(act, size) <= room);
-    return { left, right, kind, label: hasLabel ? fitted(act, size, room) : '', labelX };
+    const hasLabel = actEnd <= position && (room >= CUT_LABEL_MIN || textWidth(title, size) <= room);
+    return { left, right, kind, label: hasLabel ? fitted(title, size, room) : '', labelX };
   });
 }

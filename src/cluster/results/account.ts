@@ -9,6 +9,7 @@ import { GivenUpWrites } from './given-up.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
 import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
 import type { CatchUp, FailedCheck, IslandRow, Period } from './period.ts';
+import { titleText } from './title.ts';
 
 /** Acts this close together are one, if the cluster did nothing between them. */
 const QUIET_US = 2_000_000;
@@ -228,6 +229,7 @@ export class Account {
       seq,
       actEnd: last.seq + 1,
       act: withNames(this.#names, () => actText(changes, before, last)),
+      title: withNames(this.#names, () => titleText(changes, before, last)),
       kind: kindOf(changes, last),
       isByHand: last.isByHand,
       dropped: counts.dropped,

@@ -13,7 +13,19 @@ import type { Situation } from './records.ts';
 const LINKS_NAMED_MAX = 4;
 const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export function actText(changes: readonly Change[], before: Situation, { islands, topology }: Situation): string {
+/** How a name tells a split, and a setting of links. `null` leaves it to the plain wording. */
+export interface ActWording {
+  split(before: readonly Island[], after: readonly Island[]): string | null;
+  links(changes: readonly Change[], servers: readonly NodeId[]): string | null;
+}
+
+/** Without `wording`, this is the text that JSON and CSV have released as `act`. */
+export function actText(
+  changes: readonly Change[],
+  before: Situation,
+  { islands, topology }: Situation,
+  wording?: ActWording,
+): string {
   const servers = islands.flatMap(({ nodes }) => nodes);
   if (changes.length === 0) return startText(servers);
   const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === HEALED;
@@ -23,7 +35,8 @@ export function actText(changes: readonly Change[], before: Situation, { islands
   const isWhole = isRewired && topology.groups.length === 1 && topology.cuts.size === 0;
   const bridges = isRewired && !sameJson(bridgesOf(topology), bridgesOf(before.topology)) ? bridgesOf(topology) : [];
   const parts = bridges.map(bridgeText);
-  if (islands.length > 1 && (isPartition || isSplitByCuts)) parts.unshift(splitText(islands));
+  if (islands.length > 1 && (isPartition || isSplitByCuts))
+    parts.unshift(wording?.split(before.islands, islands) ?? splitText(islands));
   else if (parts.length === 0 && (isPartition || isWhole)) parts.push(HEALED);
   const isImplied = ({ link }: Change): boolean =>
     isSplitByCuts ||
@@ -44,7 +57,10 @@ export function actText(changes: readonly Change[], before: Situation, { islands
         group.map((change) => change.link!),
         servers,
       );
-    if (links !== undefined) parts.push(isCutOrMend(group[0]!) ? `${text} ${links}` : `${text} on ${links}`);
+    if (links !== undefined)
+      parts.push(
+        isCutOrMend(group[0]!) ? `${text} ${links}` : (wording?.links(group, servers) ?? `${text} on ${links}`),
+      );
     else if (isSingular && group.length > 1)
       parts.push(`${nameOf(node!)} ${text} (also ${nodeList(group.slice(1).map((change) => change.node!))})`);
     else parts.push(node === undefined ? text : `${nodeList(group.map((change) => change.node!))} ${text}`);
@@ -65,6 +81,13 @@ function splitText(islands: readonly Island[]): string {
     .sort((a, b) => a[0]! - b[0]!)
     .map((nodes) => nodes.map(nameOf).join(' '))
     .join(' | ');
+}
+
+/** Returns the servers whose links, in both directions, are exactly these; `null` if there are no such servers. */
+export function ownersOf(links: readonly Direction[], servers: readonly NodeId[]): NodeId[] | null {
+  const has = (a: NodeId, b: NodeId): boolean => a === b || links.some(({ from, to }) => from === a && to === b);
+  const owners = servers.filter((node) => servers.every((other) => has(node, other) && has(other, node)));
+  return links.every(({ from, to }) => owners.includes(from) || owners.includes(to)) ? owners : null;
 }
 
 function linksText(links: readonly Direction[], servers: readonly NodeId[]): string {

@@ -12,6 +12,8 @@ export interface Period {
   readonly actEnd: number;
   /** What changed, with the new value: `Loss 40 %`, `n1 n2 | n3 n4 n5`. It has the user's names. */
   readonly act: string;
+  /** The period's name, by what moved: `n4 and n5 cut off`, `n1 slow, 3 s`. It has the user's names too. */
+  readonly title: string;
   readonly kind: 'start' | ActKind;
   /** Time stands still, so no duration means anything. */
   readonly isByHand: boolean;

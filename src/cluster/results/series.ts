@@ -31,8 +31,8 @@ export function seriesOf(
   const writes = records.filter((record) => record.type === 'answered').filter(({ request }) => !request.isRead);
   const decided = records.filter((record) => record.type === 'decided');
   const aborted = records.filter((record) => record.type === 'aborted');
-  const faults = periodsOf(header, records, until).flatMap(({ from, act, kind }) =>
-    kind === 'start' ? [] : { at: from, text: act },
+  const faults = periodsOf(header, records, until).flatMap(({ from, title, kind }) =>
+    kind === 'start' ? [] : { at: from, text: title },
   );
   let total = 0;
   return {

@@ -15,10 +15,10 @@ const LIVE_INDENT = 9;
 export function storyLines(periods: readonly Period[], protocol: AnyProtocol): string[] {
   const moments = momentTexts(periods);
   const timeWidth = moments.reduce((most, { length }) => Math.max(most, length), 0);
-  const widths = periods.map(({ act }) => columnsOf(act)).filter((width) => width <= ACT_COLUMNS_MAX);
+  const widths = periods.map(({ title }) => columnsOf(title)).filter((width) => width <= ACT_COLUMNS_MAX);
   const indent = timeWidth + widths.reduce((most, width) => Math.max(most, width), 0) + 4;
   return periods.flatMap((period, index) => {
-    const heading = `${moments[index]!.padStart(timeWidth)}  ${period.act}`;
+    const heading = `${moments[index]!.padStart(timeWidth)}  ${period.title}`;
     const text = periodStory(period, protocol).join(' ');
     if (text === '') return wrap(heading, timeWidth + 2);
     if (columnsOf(heading) + 2 <= indent) return wrap(padEnd(heading, indent) + text, indent);
@@ -43,8 +43,8 @@ export class LiveStory {
   lines(now: number, isEnd = false): string[] {
     const periods = this.#account.periods(now, this.#ended);
     return periods.flatMap((period, index) => {
-      const heading = period.act === this.#heading ? [] : ['', ...timedLines(period.from, period.act)];
-      this.#heading = period.act;
+      const heading = period.title === this.#heading ? [] : ['', ...timedLines(period.from, period.title)];
+      this.#heading = period.title;
       if (!isEnd && index === periods.length - 1) return heading;
       this.#ended++;
       this.#heading = '';

@@ -34,7 +34,7 @@ export interface LineContext {
   /** Every server that the run has had, so that *all* is never too much. */
   readonly servers: readonly NodeId[];
   /** An act is called what *Results* calls its period. */
-  readonly periods: readonly Pick<Period, 'seq' | 'act' | 'actEnd'>[];
+  readonly periods: readonly Pick<Period, 'seq' | 'title' | 'actEnd'>[];
 }
 
 /** More nodes are counted, not named. */
@@ -83,7 +83,7 @@ export class LineWriter {
     const isWhole = node === null && rows.length === end - seq && rows[0]!.event.type !== 'byHand';
     const begun = isWhole ? periods.filter((period) => period.seq >= seq && period.seq < end && period.seq > 0) : [];
     // A period's name can include acts of the next two seconds, which have lines of their own.
-    if (begun.length > 0 && begun.at(-1)!.actEnd <= end) return begun.map(({ act }) => act).join('; ');
+    if (begun.length > 0 && begun.at(-1)!.actEnd <= end) return begun.map(({ title }) => title).join('; ');
     const text = [...new Set(rows.map((row) => this.#actSentence(row)))].join('; ');
     return node === null ? capital(text) : text;
   }

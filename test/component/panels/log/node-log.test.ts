@@ -63,7 +63,7 @@ describe('a node’s log', () => {
     show(NodePanel);
     await settled();
     expect(logLines().slice(1)).toEqual([
-      'n1 n2 | n3 n4 n5',
+      'n1 and n2 cut off',
       'proposer wants red, prepares 1.1. Lost at the cut: to n3, n4 and n5',
       'acceptor promises 1.1',
       'proposer has promises for 1.1 from itself and n2',

@@ -29,7 +29,7 @@ it('the story folds retries by island, and tells how the minority catches up', (
 it('a watched run prints each decision under its act', () => {
   const text = reported(split, { isWatched: true });
   expect(text.match(/" is chosen/g)).toHaveLength(11);
-  expect(flat(text)).toMatch(/"coral" is chosen Pebble and coral were chosen. 0:09.0 n1 n2 \| n3 n4 n5 \S+ Instance 3/);
+  expect(flat(text)).toMatch(/"coral" is chosen Pebble and coral were chosen. 0:09.0 n1 and n2 cut off \S+ Instance 3/);
 });
 
 it('more than ten slots are listed only with the decisions', () => {
