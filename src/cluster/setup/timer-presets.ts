@@ -12,11 +12,15 @@ const ms = 1000;
 /** The cap on round trips, which keeps every derived timer below the one hour that protocols accept. */
 const ROUND_TRIP_MAX_US = 60_000 * ms;
 
-/** The round trip between the two most distant nodes at the 90th percentile of latency, to two digits, µs. */
-export function longestRoundTrip({ latency, jitter }: NetworkSettings, regions: readonly Region[] = []): number {
+/** The round trip between the two most distant nodes at that quantile of latency, to two digits, µs. */
+export function longestRoundTrip(
+  { latency, jitter }: NetworkSettings,
+  regions: readonly Region[] = [],
+  quantile = 0.9,
+): number {
   const isUsed = (_: unknown, index: number): boolean => regions[index]!.nodes.length > 0;
   const distance = Math.max(0, ...regions.filter(isUsed).flatMap(({ roundTrips }) => roundTrips.filter(isUsed)));
-  return Number((distance + 2 * (latencyQuantile(latency!, 0.9) + Number(jitter?.max ?? 0))).toPrecision(2));
+  return Number((distance + 2 * (latencyQuantile(latency!, quantile) + Number(jitter?.max ?? 0))).toPrecision(2));
 }
 
 /** Returns `null` for `classroom`, which keeps each protocol's defaults. @param longest round trip, µs */
