@@ -14,6 +14,8 @@ export function clientSchemaWith(server: z.ZodType<NodeId>) {
     demo: z.boolean().optional(),
     /** Gaps are from 0.85 to 1.15 times `interval`. Absent means off, as before engine 11. */
     steady: z.boolean().optional(),
+    /** Each turn asks a free proposer on every island. Absent means off, as before engine 11. */
+    everyIsland: z.boolean().optional(),
   });
 }
 
@@ -21,9 +23,9 @@ export const clientSchema = clientSchemaWith(serverSchema);
 export type ClientSettings = z.infer<typeof clientSchema>;
 
 /** The engine that added each later setting. These are optional and have no default, so older runs lack them. */
-export const clientAdditions = { demo: { since: 10 }, steady: { since: 11 } };
+export const clientAdditions = { demo: { since: 10 }, steady: { since: 11 }, everyIsland: { since: 11 } };
 
 /** The client of a run without a file. At its steady pace, each decision stays in sight for two seconds or more. */
-export const DEMO_CLIENT = { demo: true, steady: true } as const;
+export const DEMO_CLIENT = { demo: true, steady: true, everyIsland: true } as const;
 
 export const clientDefaults: ClientSettings = { enabled: true, interval: 5_000_000, proposers: [] };

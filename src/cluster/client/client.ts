@@ -33,6 +33,7 @@ export interface AutoClientState {
   readonly last: number;
   readonly used: readonly number[];
   readonly asksIslands: boolean;
+  readonly recent: readonly NodeId[];
 }
 
 export class AutoClient {
@@ -45,6 +46,8 @@ export class AutoClient {
   private used: readonly number[];
   /** Whether the next turn asks a proposer on every island. */
   private asksIslands: boolean;
+  /** The proposers that have been asked, the latest last. */
+  private recent: readonly NodeId[];
   settings: ClientSettings;
   /** Time of the next proposal, µs; Infinity while disabled. */
   next: number;
@@ -56,6 +59,7 @@ export class AutoClient {
     this.last = from?.last ?? 0;
     this.used = from?.used ?? [0, 0];
     this.asksIslands = from?.asksIslands ?? false;
+    this.recent = from?.recent ?? [];
     this.reservations = from?.reservations ?? [];
     this.turn = from?.turn ?? 0;
     this.settings = from?.settings ?? settings;
@@ -63,8 +67,8 @@ export class AutoClient {
   }
 
   save(): AutoClientState {
-    const { turn, settings, next, reservations, last, used, asksIslands } = this;
-    return { random: [...this.random], turn, settings, next, reservations, last, used, asksIslands };
+    const { turn, settings, next, reservations, last, used, asksIslands, recent } = this;
+    return { random: [...this.random], turn, settings, next, reservations, last, used, asksIslands, recent };
   }
 
   change(settings: ClientSettings, at: number): void {
@@ -84,7 +88,8 @@ export class AutoClient {
   }
 
   /**
-   * Schedules the next turn, and picks a free proposer, round-robin. After `noticeSplit`, it picks one on each island.
+   * Schedules the next turn, and picks a free proposer, round-robin. With `everyIsland`, or after
+   * `noticeSplit`, it picks one on each island.
    * @param proposers all proposers, ascending
    * @param free whether a node is up and has no unanswered proposal
    */
@@ -96,20 +101,29 @@ export class AutoClient {
   ): NodeId[] {
     this.last = at;
     this.next = at + this.gap();
-    const picked = (this.asksIslands ? islands : [proposers]).flatMap(
-      (island) => this.pick(proposers, (node) => island.includes(node) && free(node)) ?? [],
+    const picked = (this.asksIslands || this.settings.everyIsland ? islands : [proposers]).flatMap(
+      (island) => this.pick(proposers, island, free) ?? [],
     );
     if (picked.length > 0) this.asksIslands = false;
     return picked;
   }
 
-  private pick(proposers: readonly NodeId[], free: (node: NodeId) => boolean): NodeId | null {
+  private pick(
+    proposers: readonly NodeId[],
+    island: readonly NodeId[],
+    free: (node: NodeId) => boolean,
+  ): NodeId | null {
     const chosen = this.settings.proposers.filter((node) => proposers.includes(node));
     const asked = chosen.length > 0 ? chosen : proposers;
+    // Each island takes turns of its own. With a shared turn, it would always begin at the same proposer.
+    const turn = this.settings.everyIsland
+      ? asked.indexOf(this.recent.findLast((node) => island.includes(node)) ?? 0) + 1
+      : this.turn;
     for (let i = 0; i < asked.length; i++) {
-      const node = asked[(this.turn + i) % asked.length]!;
-      if (!free(node)) continue;
-      this.turn = (this.turn + i + 1) % asked.length;
+      const node = asked[(turn + i) % asked.length]!;
+      if (!island.includes(node) || !free(node)) continue;
+      this.turn = (turn + i + 1) % asked.length;
+      this.recent = [...this.recent.filter((one) => one !== node), node];
       return node;
     }
     return null;

@@ -3,6 +3,7 @@ import { AutoClient } from '#cluster/client/client.ts';
 import { demoValue } from '#cluster/client/demo-values.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
+import { groupBy } from '#util/group-by.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
@@ -63,8 +64,8 @@ it.each(SEEDS)('across a split, values are unique, and rivals and neighbours dif
   for (const slot of world.chosen.keys()) expect(confusedPairs([...inksOf(slot), ...inksOf(slot + 1)])).toEqual([]);
 });
 
-it.each(SEEDS)('each island is asked once within 2.5 s of a split, and then one at a time: seed %i', (seed) => {
-  const run = begin(seed)
+it.each(SEEDS)('`demo` alone asks each island once within 2.5 s of a split, then one at a time: seed %i', (seed) => {
+  const run = new Played(headerWith({ nodes: 5, seed, client: { demo: true, steady: true } }))
     .runUntil(9 * S)
     .command(MINORITY)
     .runUntil(11.5 * S);
@@ -76,6 +77,47 @@ it.each(SEEDS)('each island is asked once within 2.5 s of a split, and then one 
       .map((at, i) => at - times[i])
       .filter((gap) => gap < 2.5 * S),
   ).toEqual([0]);
+});
+
+/** Returns the nodes that were asked at each turn after a split at 9 s, which lasts 34 s. */
+function turnsWhileSplit(header, groups: number[][]): number[][] {
+  const run = new Played(header).runUntil(9 * S).command(split(...groups));
+  const byTime = groupBy(asked(run.runUntil(43 * S), 9 * S), ({ at }) => at);
+  return [...byTime.values()].map((together) => together.map(({ node }) => node));
+}
+
+it.each([
+  [5, [1, 2]],
+  [15, [2, 3, 4, 5, 6, 7]],
+])('of %i nodes, each island is asked at every turn while it has a free proposer', (nodes, minority) => {
+  for (const seed of SEEDS.slice(0, breadth(1, 20))) {
+    const { header } = defaultRun({ nodes }, seed);
+    const majority = header.nodes.filter((node) => !minority.includes(node));
+    const all = turnsWhileSplit(header, [minority, majority]);
+    const [few, many] = [minority, majority].map((island) =>
+      all.map((turn) => turn.filter((node) => island.includes(node))),
+    );
+    expect(all.length).toBeGreaterThanOrEqual(6);
+    expect(many.map(({ length }) => length)).toEqual(all.map(() => 1));
+    expect(new Set(many.flat()).size).toBe(Math.min(all.length, majority.length));
+    // A proposer in the minority never answers, so each is asked once. One may be busy from before the split.
+    const busyFrom = few.flat().length;
+    expect(busyFrom).toBeGreaterThanOrEqual(minority.length - 1);
+    expect(few.map(({ length }) => length)).toEqual(all.map((_, turn) => Number(turn < busyFrom)));
+  }
+});
+
+it('without `everyIsland`, the majority waits while the minority has its turns', () => {
+  const header = headerWith({ nodes: 15, seed: 7, client: { demo: true, steady: true } });
+  const minority = [2, 3, 4, 5, 6, 7];
+  const all = turnsWhileSplit(header, [minority, header.nodes.filter((node) => !minority.includes(node))]);
+  expect(all.flat().filter((node) => !minority.includes(node)).length).toBeLessThan(all.length / 2);
+});
+
+it('in two-phase commit, only the coordinator’s island has a proposer to ask', () => {
+  const all = turnsWhileSplit(defaultRun({ protocol: 'twophase' }, 7).header, [[1, 2], [3, 4, 5]]); // prettier-ignore
+  expect(all.length).toBeGreaterThanOrEqual(6);
+  expect(all).toEqual(all.map(() => [1]));
 });
 
 it('an island without a free proposer is skipped', () => {

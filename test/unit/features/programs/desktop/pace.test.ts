@@ -4,7 +4,10 @@ import { paceOf } from '#features/programs/desktop/pace.ts';
 
 it('a program that is asked to propose gets the network and client of the built-in Paxos', () => {
   const pace = (choices) => paceOf({ mode: 'lock-step', instances: 1 }, choices);
-  expect(pace({}).header).toEqual({ network: defaultNetwork(), client: { enabled: true, demo: true, steady: true } });
+  expect(pace({}).header).toEqual({
+    network: defaultNetwork(),
+    client: { enabled: true, demo: true, steady: true, everyIsland: true },
+  });
   expect(pace({ oneDecision: true, paused: true })).toMatchObject({
     header: { client: { enabled: false } },
     playback: { paused: true },
