@@ -14,7 +14,7 @@ import { allowProgram, copyRaft, expectProgram, startPaxos, startProgram } from 
 
 const docs = resolve(import.meta.dirname, '../../docs');
 /** The run that the app opens on. */
-const PAXOS = { seed: 7, client: { demo: true, steady: true } };
+const PAXOS = { seed: 7, config: { adaptiveTimeout: true }, client: { demo: true, steady: true, everyIsland: true } };
 /** The load that *New run* sets. */
 const load = { ...PLAIN_WRITES, sessions: 1 };
 const RAFT = { protocol: 'raft', seed: 7, config: { load, preVote: false, checkQuorum: false } };

@@ -77,6 +77,7 @@ function treatmentOf(type: EventType): number {
     case 'setTimer':
     case 'cancelTimer':
     case 'note':
+    case 'patience':
     case 'abandon':
     case 'partition':
     case 'network':

@@ -195,6 +195,7 @@ export const eventTypes = [
   'standing',
   'handStuck',
   'label',
+  'patience',
 ] as const satisfies readonly EventType[];
 
 export function isStep(type: EventType): boolean {

@@ -17,6 +17,7 @@ const EFFECTS: ReadonlySet<EventType> = new Set<EventType>([
   'return',
   'abandon',
   'label',
+  'patience',
   'duplicate',
   'held',
   'violation',

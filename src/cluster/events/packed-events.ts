@@ -113,6 +113,7 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
     case 'return':
     case 'abandon':
     case 'label':
+    case 'patience':
     case 'decided':
       return readRecorded(r, { seq, at, type, node: r.byte() });
     case 'duplicate':

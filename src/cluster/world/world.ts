@@ -394,6 +394,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       break;
     case 'backendSynced':
     case 'note':
+    case 'patience':
     case 'broken':
       break;
   }

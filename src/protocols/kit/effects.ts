@@ -119,6 +119,8 @@ export const recordedEffects = {
   abandon: { number: 29, fields: [uint('session'), uint('sequence'), text('why')] },
   /** A user's program says what its message means. `label` is JSON (src/protocols/program/labels/label.ts). */
   label: { number: 30, fields: [text('label')] },
+  /** An answer has taken at least `delay`, so the node now waits at least `timeout` for its answers. Both are in µs. */
+  patience: { number: 31, fields: [uint('delay'), uint('timeout')] },
 } as const;
 
 type Table = typeof recordedEffects;

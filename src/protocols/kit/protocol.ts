@@ -148,6 +148,8 @@ export interface NodeView {
   readonly slots: readonly SlotView[];
   /** The first slot that the node does not know to be chosen, where values compete for slots. */
   readonly firstUnknown?: number;
+  /** The least time that the node waits for answers, µs. Present only if it adapts that time to late answers. */
+  readonly patience?: number;
   /** Present only for the servers of a replicated log. */
   readonly replica?: ReplicaView;
   /** For a user's program: the checks that have had something to check. */

@@ -251,6 +251,7 @@ function tell(step: Step, wording: Wording<Known>): string[] {
   const isAfterwards = roleOf(step) === 'acceptor' && step.saved.length > 0;
   return [
     ...received(step, wording),
+    ...effectsOf(step, 'patience').map(({ timeout }) => `now waits at least ${latencyText(timeout)} for answers`),
     isAfterwards ? '' : remark(step, wording),
     ...savedOnly(step),
     ...sends(step, wording),
@@ -289,6 +290,9 @@ function deeds(step: Step, { before }: Wording<Known>): Deed[] {
   const slots = learned.map((one) => one.slot);
   return [
     ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
+    ...effectsOf(step, 'patience').map(({ timeout }) =>
+      deed('learn', ['to wait', latencyText(timeout)], { slot, role: 'proposer' }),
+    ),
     ...(isOvertaken(step)
       ? [deed('give', givesUp, { slot, role: 'proposer', tryOf: step.node, isSetback: true })]
       : []),

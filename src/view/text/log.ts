@@ -71,6 +71,7 @@ export function rowWith(event: RunEvent, packet: PacketWorld | null): LogRow {
       return { event, group: 'decisions', nodes: [event.node], packet: null };
     case 'note':
     case 'label':
+    case 'patience':
       return { event, group: 'notes', nodes: [event.node], packet: null };
     case 'apply':
     case 'lead':
@@ -209,6 +210,8 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
       return `${nameOf(event.node)} gave up${id}: ${whyImpossible(protocol, event)}`;
     case 'label':
       return `${nameOf(event.node)} ${labelText(labelIn(event))}`;
+    case 'patience':
+      return `${nameOf(event.node)} now waits at least ${latencyText(event.timeout)}: an answer took ${latencyText(event.delay)} or more`;
     case 'handStuck':
       return `the step is impossible: ${whyImpossible(protocol, event)}`;
     case 'placed':

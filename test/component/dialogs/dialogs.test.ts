@@ -30,7 +30,8 @@ describe('the New run dialog', () => {
     await settled();
     expect(on.run.session!.run).toBe(2);
     expect(on.run.session!.header.seed).toBe(77);
-    expect(on.run.session!.header.client.demo).toBe(true);
+    expect(on.run.session!.header.client).toMatchObject({ demo: true, everyIsland: true });
+    expect(on.run.session!.header.config).toMatchObject({ adaptiveTimeout: true });
     expect(on.run.nodes).toEqual([1, 2, 3]);
     expect(on.run.world!.network).toEqual(presets[1]!.network);
     expect(on.run.frameNow).toBe(0);

@@ -64,7 +64,7 @@ const handedBack: Proposer = {
   onRetry(state, instance, out) {
     const proposal = state.proposer.proposals.get(instance);
     if (!proposal) return;
-    if (proposal.phase !== 'waiting') countTimeout(state, proposal, out);
+    countTimeout(state, proposal, out);
     beginBallot(state, proposal, out);
   },
 };

@@ -48,6 +48,17 @@ export const paxosSettings = defineSettings(
       help: 'Whether acceptors tell a proposer that they refuse. Without it, the proposer waits until `retryAfter`.',
       sample: chance(0.7),
     },
+    adaptiveTimeout: {
+      type: 'flag',
+      default: false,
+      since: 11,
+      before: false,
+      label: 'Adaptive timeout',
+      tooltip:
+        'A proposer whose answers come too late learns to wait longer. Off: on a slow network, every ballot times out.',
+      help: 'Whether a proposer waits longer than `retryAfter` once answers have come too late. It is on in runs without a file.',
+      sample: chance(0.5),
+    },
     retryAfter: {
       ...DURATION,
       default: 2_000_000,

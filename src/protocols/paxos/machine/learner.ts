@@ -12,6 +12,7 @@ import { nextInteger, nextItem } from '#util/random.ts';
 import { proposerFor } from './by-hand.ts';
 import { LEARNED_ITEMS_MAX, QUERY_RANGES_MAX } from './messages.ts';
 import type { Accepted, Learned, LearnedItem, Query } from './messages.ts';
+import { onAnswer } from './proposer.ts';
 import { everything, firstRanges, rangeOf, removeFrom } from './ranges.ts';
 import type { Out, PaxosState, Tally } from './state.ts';
 
@@ -61,6 +62,9 @@ export function onAccepted(state: PaxosState, from: NodeId, message: Accepted, o
   const { instance, ballot, value } = message;
   const known = getPaged(state.learner.chosen, instance);
   if (!known) {
+    // A vote that is already counted is a copy, and says nothing of the network's delay.
+    if (state.isProposer && ballot.node === state.node && !votersAt(state, instance, ballot).includes(from))
+      onAnswer(state, message, out);
     count(state, from, instance, ballot, value, out);
   } else if (compareBallots(ballot, known.ballot) > 0 && compareBallots(ballot, known.told) > 0) {
     // A proposer is still working on a decided instance, so send it the chosen value.
@@ -69,6 +73,12 @@ export function onAccepted(state: PaxosState, from: NodeId, message: Accepted, o
     if (ballot.node !== state.node) sendLearned(ballot.node, [item], false, out);
   }
   askAboutGap(state, from, instance, out);
+}
+
+/** Returns the acceptors known to have voted in a ballot. Empty unless this node is a learner. */
+export function votersAt(state: PaxosState, instance: number, ballot: Ballot): readonly NodeId[] {
+  const tally = getPaged(state.learner.tallies, instance)?.find((candidate) => sameBallot(candidate.ballot, ballot));
+  return tally ? tally.voters.slice() : [];
 }
 
 /** A value is chosen when a phase-2 quorum of acceptors voted for it at the same ballot. */

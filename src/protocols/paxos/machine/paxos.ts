@@ -15,7 +15,7 @@ import type { PaxosConfig, PaxosRequest } from './config.ts';
 import { LEARN, onAccepted, onLearnTimer, onLearned, onQuery, startLearning, stopLearning } from './learner.ts';
 import { decode, describe, encode, kindOf, messageKinds, quote } from './messages.ts';
 import type { PaxosMessage } from './messages.ts';
-import { RETRY, resign } from './proposer.ts';
+import { RETRY, onAnswer, resign } from './proposer.ts';
 import { fork, init, readRecord, useConfig } from './state.ts';
 import type { Out, PaxosState } from './state.ts';
 import { describeSaved, describeTimer, disk, memory, view } from './view.ts';
@@ -55,7 +55,9 @@ function onMessage(state: PaxosState, from: NodeId, message: PaxosMessage, out: 
         proposerFor(state, instance).onOwnAcceptor(state, instance, message.ballot, out);
       return;
     case 'promise':
-      if (state.isProposer) proposerFor(state, instance).onPromise(state, from, message, out);
+      if (!state.isProposer) return;
+      onAnswer(state, message, out);
+      proposerFor(state, instance).onPromise(state, from, message, out);
       return;
     case 'accept':
       if (state.isAcceptor && onAccept(state, from, message, out))
@@ -65,7 +67,9 @@ function onMessage(state: PaxosState, from: NodeId, message: PaxosMessage, out: 
       if (state.isLearner) onAccepted(state, from, message, out);
       return;
     case 'nack':
-      if (state.isProposer) proposerFor(state, instance).onNack(state, message, out);
+      if (!state.isProposer) return;
+      onAnswer(state, message, out);
+      proposerFor(state, instance).onNack(state, message, out);
       return;
     case 'learned':
       if (state.isLearner || state.isProposer) onLearned(state, from, message, out);
@@ -141,10 +145,10 @@ function describeRequest(request: PaxosRequest): string {
     return usesReleasedWording() ? 'begin its phases unprompted again' : 'run by itself again';
   if (request.type !== 'configure')
     return `send the ${request.type} of round ${request.round} in instance ${request.instance}`;
-  const { roles, quorum, backoff, nacks } = request.config;
+  const { roles, quorum, backoff, nacks, adaptiveTimeout } = request.config;
   const acceptors = roles.flatMap((of, i) => (of.includes('acceptor') ? [i + 1] : []));
   const quorums = quorum.type === 'majority' ? 'majorities' : `quorums (${describeQuorums(quorum, acceptors)})`;
-  return `use ${quorums}, backoff ${backoff ? 'on' : 'off'}, refusals ${nacks ? 'told' : 'silent'}`;
+  return `use ${quorums}, backoff ${backoff ? 'on' : 'off'}, refusals ${nacks ? 'told' : 'silent'}${adaptiveTimeout ? ', adaptive timeout' : ''}`;
 }
 
 export const paxos: Protocol<PaxosState, PaxosMessage, PaxosConfig, PaxosRequest> = {

@@ -11,7 +11,8 @@ import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { nextInteger } from '#util/random.ts';
 import { replyWith } from '#protocols/kit/reply.ts';
 import { quote } from './messages.ts';
-import type { Nack, Promised } from './messages.ts';
+import type { Accepted, Nack, Promised } from './messages.ts';
+import { countExpiry, learnDelay, patienceOf, pauseForRival, relax } from './patience.ts';
 import { sentencesOf } from './sentences.ts';
 import { NO_REQUEST, roundRecord } from './state.ts';
 import type { ProposalState, Out, PaxosState } from './state.ts';
@@ -57,6 +58,7 @@ export function createProposal(state: PaxosState, instance: number, request: num
     value: null,
     preemptions: 0,
     timeouts: 0,
+    timer: 0,
   };
   state.proposer.proposals.set(instance, proposal);
   return proposal;
@@ -129,6 +131,7 @@ export function accept(state: PaxosState, proposal: ProposalState, out: Out): vo
   const value = bound ? proposal.reportedValue : proposal.wanted;
   proposal.phase = 'accept';
   proposal.value = value;
+  relax(state);
   if (bound && value !== proposal.wanted) {
     const vote = { ballot: proposal.reportedBallot, value };
     out.push({ type: 'note', text: sentencesOf(state).mustPropose(vote, ballot, proposal.wanted, instance) });
@@ -143,6 +146,13 @@ export function onNack(state: PaxosState, message: Nack, out: Out): void {
   rememberRival(state, message);
   const proposal = state.proposer.proposals.get(message.instance);
   if (proposal && sameBallot(message.ballot, proposal.ballot)) preempt(state, proposal, message.promised, out);
+}
+
+/** Learns from an answer that has come too late, and gives the current phase the longer timeout at once. */
+export function onAnswer(state: PaxosState, message: Promised | Nack | Accepted, out: Out): void {
+  if (!learnDelay(state, message, message.type === 'accepted', out)) return;
+  const proposal = state.proposer.proposals.get(message.instance);
+  if (proposal && proposal.phase !== 'waiting') setPhaseTimeout(state, proposal, out);
 }
 
 /** Makes the next ballot outbid the one that a rejection names. */
@@ -166,21 +176,26 @@ function preempt(state: PaxosState, proposal: ProposalState, by: Ballot, out: Ou
   proposal.phase = 'waiting';
   proposal.preemptions++;
   const longest = Math.min(backoffMax, backoffMin * 2 ** proposal.preemptions);
-  const after = backoff ? nextInteger(state.random, backoffMin, longest) : AT_ONCE;
+  const pause = pauseForRival(state);
+  const after = backoff ? pause + nextInteger(state.random, backoffMin, longest + pause) : AT_ONCE;
   const { instance, ballot } = proposal;
   const text = sentencesOf(state).overtaken(ballot, by, backoff ? after : null, instance);
-  out.push({ type: 'note', text }, { type: 'setTimer', name: RETRY + instance, after });
+  out.push({ type: 'note', text });
+  setRetry(proposal, after, out);
 }
 
 /** Retries with a higher ballot after a backoff or a timeout. */
 export function onRetry(state: PaxosState, instance: number, out: Out): void {
   const proposal = state.proposer.proposals.get(instance);
   if (!proposal) return;
-  if (proposal.phase !== 'waiting') countTimeout(state, proposal, out);
+  countTimeout(state, proposal, out);
   prepare(state, proposal, out);
 }
 
+/** Counts an expired timer, which is a timeout unless it was a backoff. */
 export function countTimeout(state: PaxosState, proposal: ProposalState, out: Out): void {
+  countExpiry(state, proposal);
+  if (proposal.phase === 'waiting') return;
   proposal.timeouts++;
   const answers = proposal.phase === 'prepare' ? 'promises' : 'votes';
   out.push({ type: 'note', text: sentencesOf(state).timedOut(answers, proposal.ballot, proposal.instance) });
@@ -190,8 +205,12 @@ export function countTimeout(state: PaxosState, proposal: ProposalState, out: Ou
 function setPhaseTimeout(state: PaxosState, proposal: ProposalState, out: Out): void {
   const { backoff, retryAfter } = state.config;
   const doublings = backoff ? Math.min(proposal.timeouts, TIMEOUT_DOUBLINGS_MAX) : 0;
-  const least = retryAfter * 2 ** doublings;
-  const after = nextInteger(state.random, least, Math.floor(least * 1.5));
+  const least = Math.max(retryAfter * 2 ** doublings, patienceOf(state));
+  setRetry(proposal, nextInteger(state.random, least, Math.floor(least * 1.5)), out);
+}
+
+function setRetry(proposal: ProposalState, after: number, out: Out): void {
+  proposal.timer = after;
   out.push({ type: 'setTimer', name: RETRY + proposal.instance, after });
 }
 

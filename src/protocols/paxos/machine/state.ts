@@ -48,7 +48,27 @@ export interface ProposalState {
   preemptions: number;
   /** Number of phases that timed out. */
   timeouts: number;
+  /** The length of the timer that is running, µs. */
+  timer: number;
 }
+
+/** A ballot that timed out. */
+interface Lapse {
+  readonly instance: number;
+  readonly round: number;
+  /** The sum of the instance's timers that have expired from that phase on, µs. */
+  readonly waited: number;
+}
+
+/** What a proposer has learned from late answers (patience.ts). Volatile, and shared by all instances. Immutable. */
+interface Patience {
+  /** How long answers are believed to take, µs; 0 while `retryAfter` is enough. */
+  readonly delay: number;
+  /** Oldest first. */
+  readonly lapses: readonly Lapse[];
+}
+
+const NO_PATIENCE: Patience = { delay: 0, lapses: [] };
 
 export interface AcceptorReport {
   readonly node: NodeId;
@@ -93,6 +113,7 @@ export interface PaxosState {
     round: number;
     /** The highest round reported in a nack. */
     seen: number;
+    patience: Patience;
     readonly proposals: Map<number, ProposalState>;
   };
   /** Present only By hand (by-hand.ts), where a proposer keeps the ballots that it has moved on from. */
@@ -132,7 +153,7 @@ export function init(setup: NodeSetup<PaxosConfig>): PaxosState {
     isLearner: false,
     random: createRandom(setup.seed),
     highest: 0,
-    proposer: { round: 0, seen: 0, proposals: new Map() },
+    proposer: { round: 0, seen: 0, patience: NO_PATIENCE, proposals: new Map() },
     acceptor: createPaged(),
     learner: { chosen: createPaged(), missing: everything(), tallies: createPaged(), asked: false },
   };
@@ -173,6 +194,7 @@ export function copyProposal(proposal: ProposalState): ProposalState {
 export function useConfig(state: PaxosState, config: PaxosConfig): void {
   const having = (role: PaxosRole): NodeId[] => state.nodes.filter((_, i) => config.roles[i]!.includes(role));
   state.config = config;
+  if (!config.adaptiveTimeout) state.proposer.patience = NO_PATIENCE;
   state.proposers = having('proposer');
   state.acceptors = having('acceptor');
   state.learners = having('learner');

@@ -1,11 +1,12 @@
 /** Presents a node to the user: a summary of its state, trees of its memory and disk, and descriptions of records. */
-import { formatBallot, isBallot, sameBallot } from '../../paxos-family/ballot.ts';
-import type { Ballot } from '../../paxos-family/ballot.ts';
+import { formatBallot, isBallot } from '../../paxos-family/ballot.ts';
+import { latencyText } from '#util/format.ts';
 import { getPaged, latestPaged } from '#util/paged.ts';
-import { nameOrNumber, type Json, type NodeId, type NodeView, type Saved } from '#protocols/kit/protocol.ts';
+import { nameOrNumber, type Json, type NodeView, type Saved } from '#protocols/kit/protocol.ts';
 import type { PaxosSlot } from '../../paxos-family/view.ts';
 import { formatVote } from './messages.ts';
-import { LEARN } from './learner.ts';
+import { LEARN, votersAt } from './learner.ts';
+import { patienceOf } from './patience.ts';
 import { RETRY } from './proposer.ts';
 import { rangeOf } from './ranges.ts';
 import { readRecord } from './state.ts';
@@ -34,6 +35,7 @@ export function view(state: PaxosState): NodeView {
     status: latest ? statusOf(latest, state.proposer.proposals.size - 1) : 'idle',
     slots: shownInstances(state).map((instance) => slotView(state, instance)),
     firstUnknown: state.learner.missing[0]!,
+    ...(state.config.adaptiveTimeout && state.isProposer && { patience: patienceOf(state) }),
   };
 }
 
@@ -100,12 +102,6 @@ function slotView(state: PaxosState, instance: number): PaxosSlot {
   };
 }
 
-/** Returns the acceptors known to have voted in a ballot. Empty unless this node is a learner. */
-function votersAt(state: PaxosState, instance: number, ballot: Ballot): readonly NodeId[] {
-  const tally = getPaged(state.learner.tallies, instance)?.find((candidate) => sameBallot(candidate.ballot, ballot));
-  return tally ? tally.voters.slice() : [];
-}
-
 /** Returns the node's memory as a tree for the inspector. Durable fields have the same paths as in the disk tree. */
 export function memory(state: PaxosState): Json {
   const proposals: { [key: string]: Json } = {};
@@ -137,7 +133,11 @@ export function memory(state: PaxosState): Json {
   }
   return {
     acceptor: acceptorTree(latestPaged(state.acceptor, TREE_INSTANCES_MAX), (n) => getPaged(state.acceptor, n)!),
-    proposer: { round: state.proposer.round, proposals },
+    proposer: {
+      round: state.proposer.round,
+      ...(state.config.adaptiveTimeout && { patience: latencyText(patienceOf(state)) }),
+      proposals,
+    },
     learner: { votes, chosen, firstUnknown: state.learner.missing[0]! },
   };
 }

@@ -24,6 +24,8 @@ export const words: FieldClasses = {
     'random',
     'preemptions',
     'timeouts',
+    'timer',
+    'patience',
     'request',
     // Constant within the scope.
     'config',

@@ -62,6 +62,7 @@ const DEEDS = [
   [/^(?:commits|aborts) "|^reports .* as committed/, 'decided'],
   [/^(?:becomes leader|stops leading|reports that it)/, 'lead'],
   [/^times out|^still has no result|^has waited|^its timer/, 'timer|broken'],
+  [/^now waits at least/, 'patience'],
   [/^finds that its connection/, 'broken'],
   [/^answers the client/, 'reply'],
   [/^wants "/, 'request'],

@@ -1,0 +1,71 @@
+/**
+ * With `adaptiveTimeout`, a proposer learns how long its answers take. It has no clock, but an answer to a ballot that
+ * timed out took at least as long as the timers that have expired since. Silence teaches it nothing, so a proposer that
+ * is only cut off retries as often as before.
+ */
+import type { Ballot } from '../../paxos-family/ballot.ts';
+import type { Out, PaxosState, ProposalState } from './state.ts';
+
+/** The ceiling of the delay, µs: a round trip at the highest latency that a link can have. */
+const DELAY_MAX_US = 120_000_000;
+/** The delay is only a lower bound, so a phase waits this many times as long. */
+const MARGIN = 2;
+/** The share of the delay that a timely quorum leaves. Falling too far costs one ballot, whose answers raise it again. */
+const KEPT = 0.8;
+const LAPSES_MAX = 32;
+
+/** Returns the least time that a phase waits before any has timed out, µs. */
+export function patienceOf({ config, proposer }: PaxosState): number {
+  return Math.max(config.retryAfter, MARGIN * proposer.patience.delay);
+}
+
+/** Returns the time that a preempted proposer leaves its rival for both phases, on top of its backoff, µs. */
+export function pauseForRival({ proposer }: PaxosState): number {
+  return 2 * MARGIN * proposer.patience.delay;
+}
+
+/** Adds a proposal's timer, which has just expired, to the waits of its instance. By hand, no time passes. */
+export function countExpiry({ config, proposer, hand }: PaxosState, proposal: ProposalState): void {
+  if (!config.adaptiveTimeout || hand !== undefined) return;
+  const { instance, ballot, phase, timer } = proposal;
+  const { delay, lapses } = proposer.patience;
+  const all = phase === 'waiting' ? lapses : [...lapses, { instance, round: ballot.round, waited: 0 }];
+  proposer.patience = {
+    delay,
+    lapses: all
+      .slice(-LAPSES_MAX)
+      .map((one) => (one.instance === instance ? { ...one, waited: one.waited + timer } : one)),
+  };
+}
+
+/**
+ * Raises the patience if an answer shows that it is too short.
+ * @param isVote a query makes an acceptor repeat its vote at any time, so only one for the latest lapse counts
+ * @returns whether it rose
+ */
+export function learnDelay(
+  state: PaxosState,
+  { instance, ballot }: { readonly instance: number; readonly ballot: Ballot },
+  isVote: boolean,
+  out: Out,
+): boolean {
+  const { lapses } = state.proposer.patience;
+  if (lapses.length === 0 || ballot.node !== state.node || state.hand !== undefined) return false;
+  const own = lapses.filter((one) => one.instance === instance);
+  // The wait since a later ballot is a lower bound too, so old lapses can be forgotten.
+  const lapse = own.find(({ round }) => round >= ballot.round);
+  if (lapse === undefined || (isVote && own.at(-1)!.round !== ballot.round)) return false;
+  const delay = Math.min(lapse.waited, DELAY_MAX_US);
+  if (MARGIN * delay <= patienceOf(state)) return false;
+  state.proposer.patience = { delay, lapses };
+  out.push({ type: 'patience', delay, timeout: patienceOf(state) });
+  return true;
+}
+
+/** Lowers the patience, after a quorum has promised in time. */
+export function relax({ config, proposer }: PaxosState): void {
+  const { delay, lapses } = proposer.patience;
+  if (delay === 0) return;
+  const lower = Math.floor(delay * KEPT);
+  proposer.patience = { delay: MARGIN * lower > config.retryAfter ? lower : 0, lapses };
+}
