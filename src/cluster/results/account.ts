@@ -4,6 +4,7 @@ import { bridgesOf } from '../network/bridges.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { withNames } from '#util/names.ts';
 import { actText } from './act-text.ts';
+import { CauseHistory } from './cause/cause-history.ts';
 import { PARTITION, undoes, type Change } from './changes.ts';
 import { GivenUpWrites } from './given-up.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
@@ -49,6 +50,7 @@ export class Account {
   readonly #lags = new Map<NodeId, number>();
   readonly #leading = new Set<NodeId>();
   readonly #givenUp = new GivenUpWrites();
+  readonly #causes = new CauseHistory();
 
   constructor({ names }: Pick<RunHeader, 'names'>) {
     this.#names = names;
@@ -139,6 +141,8 @@ export class Account {
         if (record.hasLearned && this.#doubts.get(record.doubt))
           this.#countAt(record.doubt.node, (tally) => tally.unblocked.add(record.doubt, record.at));
         return void this.#doubts.delete(record.doubt);
+      case 'causes':
+        return this.#causes.add(record, record.at);
       case 'dropped':
         open.counts.dropped++;
         return;
@@ -194,6 +198,7 @@ export class Account {
         this.#addEnd({ type: 'abandoned', seq: act.seq, at: act.at, request });
     if (this.#open !== undefined) this.#closed.push(this.#periodUntil(act.at));
     for (const { island } of this.#open?.tallies ?? []) this.#givenUp.forgetTold(island);
+    this.#causes.forget();
     this.#open = {
       from: act.at,
       seq: Math.max(0, act.seq),
@@ -247,8 +252,10 @@ export class Account {
     const doubts = [...this.#doubts].flatMap(([doubt, isOverdue]) =>
       isRunning(doubt.node) && (isOverdue || !isRunning(doubt.coordinator)) ? doubt : [],
     );
+    const row = tally.row(own, earlier, doubts, now);
     return {
-      ...tally.row(own, earlier, doubts, now),
+      ...row,
+      ...this.#causes.rowOf(tally.island, row.longest),
       givenUp: this.#givenUp.toldOn(tally.island),
       promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
       catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),

@@ -99,7 +99,7 @@ export class CampaignWatch {
     if (stage === 'pre-vote') return this.#add({ type: 'pre-vote', node });
     // The vote that confirms a nominee belongs to the same campaign.
     if (stage === 'vote' && open === 'nomination') return;
-    this.#add({ type: 'campaign', node });
+    this.#add({ type: 'campaign', node, candidacy: { stage, rank, slot } });
     if (this.#promiseKind >= 0) this.#open(this.#bidKey(node, { rank, slot }), seq);
   }
 

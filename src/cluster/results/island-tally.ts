@@ -1,4 +1,5 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { RowCauses } from './cause/cause.ts';
 import { Latencies } from './latencies.ts';
 import type {
   Blocked,
@@ -143,7 +144,7 @@ export class IslandTally {
     earlier: readonly ServiceRequest[],
     doubts: readonly Doubt[],
     now: number,
-  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'promises' | 'givenUp'> {
+  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'promises' | 'givenUp' | keyof RowCauses> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
     const median = this.#latencies.estimate(0.5, waits);
     let pending: IslandRow['pending'] = NONE;

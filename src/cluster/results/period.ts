@@ -1,6 +1,7 @@
 /** The account of a run as plain data: a period for each act, and in it a row for each island. Times are virtual µs. */
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { RowCauses } from './cause/cause.ts';
 import type { Estimate } from './latencies.ts';
 import type { ServiceRequest } from './service-request.ts';
 
@@ -36,7 +37,7 @@ export interface Island {
 }
 
 /** What happened on one island within one period. `asked` is the sum of `answered`, `waiting` and `failed`. */
-export interface IslandRow extends Island {
+export interface IslandRow extends Island, RowCauses {
   readonly asked: number;
   readonly answered: number;
   /** The answers that another value was chosen. */

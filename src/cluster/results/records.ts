@@ -1,6 +1,8 @@
 /** What `ServiceLog` keeps of a run's events. Every figure about a cluster's service is a fold over these records. */
 import type { Topology } from '../network/bridges.ts';
+import type { Candidacy } from '#protocols/kit/face/election.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Diagnosis } from './cause/cause.ts';
 import type { Change } from './changes.ts';
 import type { DiscardedEntry, FailedCheck, Island, Repeat, ToldValue } from './period.ts';
 import type { ServiceRequest } from './service-request.ts';
@@ -48,7 +50,7 @@ export type RecordBody =
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */
   | { readonly type: 'fault'; readonly nodes: readonly NodeId[] }
   /** A `campaign` is a ballot, or a candidacy in an election. */
-  | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId }
+  | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId; readonly candidacy?: Candidacy }
   /** The ballot that began at event `since` has received another promise. */
   | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
   /** A server has learned `count` of the decisions that it lacked at the last act. `own` and `left` are as in `CatchUp`. */
@@ -76,6 +78,7 @@ export type RecordBody =
   /** The participant has learned the outcome, or lost its disk. */
   | { readonly type: 'resolved'; readonly doubt: Doubt; readonly hasLearned: boolean }
   | { readonly type: 'dropped' }
+  | ({ readonly type: 'causes' } & Diagnosis)
   | { readonly type: 'violation'; readonly found: FailedCheck }
   | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
 

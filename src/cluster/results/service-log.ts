@@ -9,6 +9,7 @@ import { partitionPoint } from '#util/bisect.ts';
 import { withNames } from '#util/names.ts';
 import { CampaignWatch } from './campaigns.ts';
 import { CatchUpWatch } from './catch-up.ts';
+import { CauseWatch } from './cause/cause-watch.ts';
 import { changesOf, conditionsIn, mayBeAct, type Change, type Conditions } from './changes.ts';
 import { DiscardWatch } from './discards.ts';
 import { DoubtWatch } from './doubts.ts';
@@ -26,12 +27,18 @@ const ABOUT_LEADERS: ReadonlySet<RunEvent['type']> = new Set([
   'network', 'link', 'stopping',
 ]); // prettier-ignore
 
+/** A membership change takes effect once all earlier slots are applied. */
+function movesLeaders(event: RunEvent, world: World): boolean {
+  return ABOUT_LEADERS.has(event.type) || (event.type === 'apply' && event.from <= (world.members?.slot ?? 0));
+}
+
 /** Reduces a run's events to the records from which its account, totals and charts are computed. */
 export class ServiceLog {
   private readonly protocol: AnyProtocol;
   private readonly requests: RequestWatch;
   private readonly campaigns: CampaignWatch;
   private readonly catchUps: CatchUpWatch;
+  readonly causes: CauseWatch;
   private readonly discards: DiscardWatch | undefined;
   private readonly doubts: DoubtWatch | undefined;
   /** The latest operation of each client's session that is in the log. */
@@ -62,6 +69,7 @@ export class ServiceLog {
     this.protocol = isCopy ? from.protocol : protocolNamed(from.protocol);
     this.conditions = isCopy ? from.conditions : conditionsIn(from);
     const record = this.record.bind(this);
+    this.causes = new CauseWatch(this.protocol, record, log?.causes);
     this.requests = new RequestWatch(this.protocol, record, log?.requests);
     this.campaigns = new CampaignWatch(this.protocol, record, log?.campaigns);
     this.catchUps = new CatchUpWatch(this.protocol, record, log?.catchUps);
@@ -125,6 +133,8 @@ export class ServiceLog {
     this.discards?.take(event, world, chosen);
     this.doubts?.take(event);
     if (this.protocol.leaders) this.followLeaders(event, world);
+    if (movesLeaders(event, world) || event.type === 'hold' || event.type === 'retiring') this.causes.refresh();
+    this.causes.take(event, world, this.conditions.down, this.erased);
   }
 
   private followDecisions(event: RunEvent, world: World, chosen: readonly ChosenWorld[]): void {
@@ -183,10 +193,7 @@ export class ServiceLog {
   }
 
   private followLeaders(event: RunEvent, world: World): void {
-    const changedAt = world.members?.slot ?? 0;
-    // A membership change takes effect once all earlier slots are applied.
-    if (ABOUT_LEADERS.has(event.type) || (event.type === 'apply' && event.from <= changedAt))
-      this.findLeader(event.seq, world);
+    if (movesLeaders(event, world)) this.findLeader(event.seq, world);
     this.stalls = stallsAfter(this.stalls, event, world, this.protocol);
     if (this.stalls !== this.settledStalls)
       this.afterStalls = { at: event.at, leadership: this.servingIn(world, this.stalls) };
@@ -214,5 +221,6 @@ export class ServiceLog {
   private add(record: ServiceRecord): void {
     if (this.shared.length !== this.count) this.shared = this.shared.slice(0, this.count);
     this.count = this.shared.push(record);
+    this.causes.hear(record);
   }
 }

@@ -324,6 +324,8 @@ export interface Protocol<State, Message, Config, Request> {
   readonly mutation?: { readonly correct: AnyProtocol | null };
   /** Returns how long a leader may be silent before it can be replaced, µs. @default unknown */
   leaderTimeout?(config: Config): number;
+  /** Returns how many round trips a timer must outlast while a leader is being established. @default 1 */
+  tripsAwaited?(timer: string): number;
   /** Documentation of each configuration field, in display order. */
   readonly fields?: { readonly [field: string]: string };
   /**

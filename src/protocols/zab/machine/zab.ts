@@ -14,7 +14,7 @@ import { describe, describeRequest } from './describe.ts';
 import { kindOf, messageKinds, type ZabMessage } from './messages.ts';
 import { stepServer } from './server.ts';
 import { forkServer, initServer, type ServerState } from './state.ts';
-import { describeTimer, serverTimers } from './timers.ts';
+import { describeTimer, LEADER_TIMEOUT, serverTimers } from './timers.ts';
 import { describeSaved, disk, memoryOfServer } from './inspect.ts';
 import { viewServer } from './view.ts';
 import { votes } from './stored-votes.ts';
@@ -36,6 +36,8 @@ export const zab: Protocol<ZabState, ZabMessage, ZabConfig, ZabRequest> = {
   votes,
   syncing,
   leaderTimeout: ({ syncLimit }) => syncLimit,
+  // Discovery and synchronization take five messages in a row.
+  tripsAwaited: (timer) => (timer === LEADER_TIMEOUT ? 2.5 : 1),
   caution: ({ heartbeat, syncLimit }) => heartbeatCaution(heartbeat, { time: syncLimit, name: 'sync limit' }),
   ...serveLog({
     init: initServer,

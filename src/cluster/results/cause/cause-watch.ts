@@ -1,0 +1,220 @@
+import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { sameJson } from '#util/json.ts';
+import type { RunEvent } from '../../events/events.ts';
+import { linkFaults } from '../../network/faults/registry.ts';
+import type { World } from '../../world/world.ts';
+import type { ErasedServers } from '../leadership.ts';
+import type { AddRecord, ServiceRecord, ServiceRequest } from '../records.ts';
+import { HEALTHY, type AskerCause, type Cause, type Diagnosis, type IslandCause } from './cause.ts';
+import { Evidence, type Traffic } from './evidence.ts';
+import { obstacleFor, obstacleOn } from './obstacles.ts';
+import { Reach } from './reach.ts';
+import { stallCause, stallTime, type Waiting } from './stalls.ts';
+
+/** Where the evidence for a wait begins. */
+interface Start {
+  readonly askedAt: number;
+  readonly since: number;
+  readonly traffic: Traffic;
+}
+
+/** What follows from the faults and the leaders alone, for an asker or an island. */
+interface Outlook {
+  readonly obstacle: Cause | null;
+  readonly leader: NodeId | null;
+  readonly stallAfter: number;
+}
+
+/** A stall is looked at this often within its stall time, and a long one within its length. */
+const LOOKS = 8;
+const ISLAND = 0;
+const NO_ROUNDS = { highest: -1, count: 0 };
+
+/** Keeps the diagnosis of a run up to date, and records each change of it. */
+export class CauseWatch {
+  diagnosis: Diagnosis = HEALTHY;
+  private readonly protocol: AnyProtocol;
+  private readonly add: AddRecord;
+  private readonly evidence: Evidence;
+  /** In the order in which they were made. */
+  private readonly waits: Map<ServiceRequest, Start>;
+  /** The first of each asker's requests that have failed since its last answer. */
+  private readonly failures: Map<NodeId, Start>;
+  private islands: readonly (readonly NodeId[])[] = [];
+  private idle: Start = { askedAt: 0, since: 0, traffic: [0, 0] };
+  private unled: Waiting['unled'] = [-1, -1];
+  /** The highest round that was sought since the last election, and how many were. */
+  private rounds = NO_ROUNDS;
+  private changedAt = -1;
+  private isFaulty = false;
+  private nextLook = 0;
+  private reach: Reach | null;
+  private outlooks = new Map<NodeId | readonly NodeId[], Outlook>();
+  /** The records of the event that is being read. */
+  private news: ServiceRecord[];
+
+  constructor(protocol: AnyProtocol, add: AddRecord, from?: CauseWatch) {
+    Object.assign(this, from);
+    this.protocol = protocol;
+    this.add = add;
+    this.evidence = new Evidence(protocol, from?.evidence);
+    this.waits = new Map(from?.waits);
+    this.failures = new Map(from?.failures);
+    this.news = [...(from?.news ?? [])];
+    // A copy follows a world of its own.
+    this.reach = null;
+  }
+
+  /** Must be called for every record of the service log. */
+  hear(record: ServiceRecord): void {
+    if (record.type !== 'causes') this.news.push(record);
+  }
+
+  /** Must be called when the servers, their links or their leaders may have changed. */
+  refresh(): void {
+    this.reach = null;
+    this.nextLook = 0;
+  }
+
+  /** Must be called for every event, after its records. @param world the state after the event */
+  take(event: RunEvent, world: World, down: readonly NodeId[], erased: ErasedServers): void {
+    if (this.reach !== null && (this.reach.world !== world || this.reach.until <= event.at)) this.refresh();
+    const reach = this.reach ?? this.survey(new Reach(world, down, erased));
+    if (this.evidence.take(event, reach, this.isFaulty)) this.nextLook = 0;
+    if (this.news.length > 0) for (const record of this.news.splice(0)) this.follow(record, reach);
+    if (event.at >= this.nextLook) this.look(reach, event.at);
+  }
+
+  private survey(reach: Reach): Reach {
+    const { world, down } = reach;
+    const mayLose = (settings: World['network']): boolean =>
+      linkFaults.some(({ name, active, latencyMin }) => !latencyMin && settings[name] && active(settings[name]));
+    const isCut = world.groups.length + world.cuts.size > 1 || down.length + reach.frozen.length > 0;
+    this.isFaulty = isCut || world.holding || [world.network, ...world.links.values()].some(mayLose);
+    this.outlooks = new Map();
+    return (this.reach = reach);
+  }
+
+  private follow(record: ServiceRecord, reach: Reach): void {
+    const { evidence } = this;
+    switch (record.type) {
+      case 'asked':
+        return void this.waits.set(record.request, this.startOf(record.request.node, record.at, reach));
+      case 'answered':
+      case 'refused':
+      case 'abandoned':
+      case 'rejected': {
+        const { node } = record.request;
+        const hasFailed = record.type === 'rejected' || (record.type === 'abandoned' && record.hasFailed);
+        if (!hasFailed) this.failures.delete(node);
+        else if (!this.failures.has(node)) this.failures.set(node, this.waits.get(record.request)!);
+        this.waits.delete(record.request);
+        if (this.diagnosis !== HEALTHY || hasFailed) this.nextLook = 0;
+        return;
+      }
+      case 'campaign':
+      case 'pre-vote':
+      case 'resigned':
+        if (this.protocol.leaders) evidence.giveUp(record.node, record.at, reach);
+        if (record.candidacy !== undefined) {
+          const { round } = record.candidacy.rank;
+          const before = evidence.bids.get(record.node);
+          evidence.addBid(record.node, record.candidacy, record.at);
+          if (!this.protocol.leaders && before?.slot !== record.candidacy.slot) return;
+          if (round > this.rounds.highest) this.rounds = { highest: round, count: this.rounds.count + 1 };
+        }
+        this.nextLook = 0;
+        return;
+      case 'leader':
+        this.changedAt = record.at;
+        if (record.leader !== null) return void (this.rounds = NO_ROUNDS);
+        this.unled = [record.at, this.unled[0]];
+        this.idle = this.startOf(ISLAND, record.at, reach);
+        return;
+      case 'decided':
+        // A leader that decides has won its duel.
+        if (this.protocol.leaders && evidence.bids.size > 0)
+          for (const [node, bid] of evidence.bids) if (bid.overtaken > 0) evidence.bids.set(node, { ...bid, overtaken: 0 });
+        return;
+      case 'act':
+        this.islands = record.islands.map(({ nodes, clients }) => [...nodes, ...clients]);
+        if (record.seq >= 0) this.restart(record, reach);
+    }
+  }
+
+  /** What went wrong under other faults proves nothing about these. */
+  private restart({ at, changes }: Extract<ServiceRecord, { type: 'act' }>, reach: Reach): void {
+    this.changedAt = at;
+    this.idle = this.startOf(ISLAND, at, reach);
+    this.failures.clear();
+    for (const [request, { askedAt }] of this.waits)
+      this.waits.set(request, { ...this.startOf(request.node, at, reach), askedAt });
+    if (changes.some(({ isGradual }) => isGradual)) this.evidence.hasty.clear();
+    if (changes.some(({ kind }) => kind !== 'setting')) this.evidence.bids.clear();
+    this.outlooks = new Map();
+    this.nextLook = 0;
+  }
+
+  private startOf(asker: NodeId, at: number, reach: Reach): Start {
+    return { askedAt: at, since: at, traffic: this.trafficOf(asker, reach) };
+  }
+
+  private trafficOf(asker: NodeId, reach: Reach): Traffic {
+    const isAlone = asker !== ISLAND && !isClient(asker) && reach.learners.includes(asker);
+    return this.evidence.trafficOf(asker, isAlone);
+  }
+
+  private look(reach: Reach, now: number): void {
+    const oldest = new Map(this.failures);
+    const waiting = new Set<NodeId>();
+    for (const [{ node }, start] of this.waits) {
+      if (!oldest.has(node)) oldest.set(node, start);
+      waiting.add(node);
+    }
+    this.nextLook = reach.until;
+    const askers: AskerCause[] = [];
+    const islands: IslandCause[] = [];
+    for (const island of this.islands) {
+      const causeOf = (asker: NodeId, start: Start): AskerCause | null => this.judge(reach, island, asker, start, now);
+      const own = [...oldest]
+        .filter(([node]) => island.includes(node) && !reach.down.includes(node))
+        .sort(([, a], [, b]) => a.askedAt - b.askedAt)
+        .flatMap(([node, start]) => causeOf(node, start) ?? []);
+      askers.push(...own.filter(({ node }) => waiting.has(node)));
+      const cause = (own[0] ?? causeOf(ISLAND, this.idle))?.cause;
+      if (cause !== undefined) islands.push({ island, cause });
+    }
+    const next = islands.length === 0 ? HEALTHY : { askers, islands };
+    if (next === this.diagnosis || sameJson(next, this.diagnosis)) return;
+    this.diagnosis = next;
+    this.add({ type: 'causes', ...next });
+  }
+
+  private judge(reach: Reach, island: readonly NodeId[], asker: NodeId, start: Start, now: number): AskerCause | null {
+    const { obstacle, leader, stallAfter } = this.outlookOf(reach, island, asker);
+    const age = now - start.askedAt;
+    const wait = Math.max(age, stallAfter) / LOOKS;
+    this.nextLook = Math.min(this.nextLook, now + (age < stallAfter ? Math.min(wait, stallAfter - age) : wait));
+    const [sent, lost] = this.trafficOf(asker, reach);
+    const traffic = [sent - start.traffic[0], lost - start.traffic[1]] as const;
+    const { unled, changedAt } = this;
+    const waiting = { ...start, asker, island, traffic, leader, unled, changedAt, rounds: this.rounds.count, stallAfter };
+    const cause = obstacle ?? stallCause(reach, this.evidence, waiting, now);
+    if (cause === null) return null;
+    const old = this.diagnosis.askers.find(({ node }) => node === asker);
+    const begins = old?.cause.kind === cause.kind ? old.since : now;
+    return { node: asker, cause, since: obstacle !== null || cause.kind === 'no-leader' ? begins : start.since, stallAfter };
+  }
+
+  private outlookOf(reach: Reach, island: readonly NodeId[], asker: NodeId): Outlook {
+    const key = asker === ISLAND ? island : asker;
+    let outlook = this.outlooks.get(key);
+    if (outlook === undefined) {
+      const leads = (node: NodeId): boolean => island.includes(node) && reach.responds(node) && reach.hasQuorum(node);
+      const leader = reach.leaders().find(leads) ?? null;
+      const obstacle = asker === ISLAND ? obstacleOn(reach, island) : obstacleFor(reach, asker, island);
+      this.outlooks.set(key, (outlook = { obstacle, leader, stallAfter: stallTime(reach, asker, leader) }));
+    }
+    return outlook;
+  }
+}

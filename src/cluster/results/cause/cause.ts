@@ -1,0 +1,89 @@
+/**
+ * Why a request waits, or an island decides nothing: one diagnosis, with the figures that prove it. The headline, the
+ * captions, the story, *Results* and *Why?* only word it. docs/reference/results.md has the rules. Times are virtual µs.
+ */
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Direction } from '../../network/topology.ts';
+
+type Nodes = readonly NodeId[];
+
+/** In the order in which they are tried. The first that applies is the cause. */
+export interface CauseFields {
+  /** `nodes` are the voters that `from` can count on. The other members are in at least one of the four lists. */
+  'no-quorum': {
+    from: NodeId;
+    members: Nodes;
+    /** `null` if it depends on who votes. */
+    needed: number | null;
+    down: Nodes;
+    frozen: Nodes;
+    cutOff: Nodes;
+    voteless: Nodes;
+    /** The servers that wait to become members, and to be removed. */
+    adding: Nodes;
+    removing: Nodes;
+  };
+  /** `nodes` are the proposers that none of the `learners` can tell. */
+  'no-learner': { learners: Nodes };
+  /** `from` needs one of `nodes`, which have this role. If `from` is frozen, it is the only one of them. */
+  unreachable: {
+    from: NodeId;
+    role: 'leader' | 'proposer' | 'server';
+    state: 'cut off' | 'down' | 'frozen';
+    /** The single cuts that are in the way; none for a partition. */
+    links: readonly Direction[];
+  };
+  /** `sync` is the longest sync of these nodes' disks; `null` if they are full. */
+  disk: { sync: number | null };
+  /** The node gives up `after` this long. If `isTail`, only the slower answers take as long as `answer`. */
+  timeout: { after: number; answer: number; isTail: boolean };
+  /** `nodes` wait for messages, of which `lost` of `sent` were lost. If `isTotal`, their links lose every one. */
+  loss: { lost: number; sent: number; isTotal: boolean };
+  /** `nodes` have campaigned, in this many different `rounds`. */
+  'no-leader': { rounds: number };
+  duel: unknown;
+  /** Nothing is in the way any more, but the node asks again only `after` its timeout; if `null`, TCP has yet to resend. */
+  retry: { after: number | null };
+  unknown: unknown;
+}
+
+export type CauseKind = keyof CauseFields;
+
+export type Cause<Kind extends CauseKind = CauseKind> = {
+  [Each in Kind]: { readonly kind: Each; readonly nodes: Nodes } & Readonly<CauseFields[Each]>;
+}[Kind];
+
+/** What keeps the oldest request of one asker waiting. */
+export interface AskerCause {
+  readonly node: NodeId;
+  readonly cause: Cause;
+  /** Since when the cause has held, which can be before it became evident. */
+  readonly since: number;
+  /** A request that has waited this long has stalled. */
+  readonly stallAfter: number;
+}
+
+/** Why an island's requests wait or, if it has none, why it could not answer one. */
+export interface IslandCause {
+  /** Its servers and clients. */
+  readonly island: Nodes;
+  readonly cause: Cause;
+}
+
+/** All causes that hold at one moment. */
+export interface Diagnosis {
+  readonly askers: readonly AskerCause[];
+  readonly islands: readonly IslandCause[];
+}
+
+export const HEALTHY: Diagnosis = { askers: [], islands: [] };
+
+/** What a row of the account says about causes. */
+export interface RowCauses {
+  /** Whether its longest wait was a stall. */
+  readonly hasStalled: boolean;
+  /** What held for most of that stall; without one, `causeAtEnd`. */
+  readonly cause: Cause | null;
+  /** Why the island's requests wait at the end of the period or, if it has none, why it could not answer one. */
+  readonly causeAtEnd: Cause | null;
+}

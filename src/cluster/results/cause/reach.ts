@@ -1,0 +1,142 @@
+/** Who can work with whom, and how fast, as the faults and the leaders stand. It is made anew when they change. */
+import { hidesVotes, learns, type Face } from '#protocols/kit/face/face.ts';
+import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { latestVotersOf } from '#protocols/kit/votes/log-votes.ts';
+import { isQuorum, type Phase, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
+import { faceOf, protocolNamed } from '#protocols/kits.ts';
+import { membershipWith } from '../../members/membership.ts';
+import { conditionsOf } from '../../network/faults/conditions.ts';
+import type { NodeConditions } from '../../network/faults/fault.ts';
+import { latencyQuantile } from '../../network/faults/latency.ts';
+import { regionDelay } from '../../network/regions.ts';
+import { connected, directionKey } from '../../network/topology.ts';
+import { isLinkOpen } from '../../world/open-links.ts';
+import { readerOf } from '../../world/votes.ts';
+import type { World } from '../../world/world.ts';
+import { frozenUntil, hasVote, type ErasedServers } from '../leadership.ts';
+
+type Nodes = readonly NodeId[];
+/** Whether a voter can be counted. */
+export type Counts = (voter: NodeId) => boolean;
+
+/** The quantile of the latency that stands for a slow answer. */
+export const TAIL = 0.95;
+
+export class Reach {
+  readonly world: World;
+  readonly protocol: AnyProtocol;
+  readonly face: Face;
+  readonly servers: Nodes;
+  /** `null` if every server must agree. */
+  readonly system: QuorumSystem | null;
+  /** When the next frozen node resumes; Infinity if none is frozen. */
+  readonly until: number;
+  readonly frozen: Nodes;
+  readonly down: Nodes;
+  readonly learners: Nodes;
+  readonly #erased: ErasedServers;
+
+  /** @param down the nodes that have crashed, unlike those that have yet to start */
+  constructor(world: World, down: Nodes, erased: ErasedServers) {
+    this.world = world;
+    this.protocol = protocolNamed(world.protocol);
+    this.face = faceOf(this.protocol);
+    const actors = [...world.nodes.keys()].sort((a, b) => a - b);
+    this.servers = actors.filter((node) => !isClient(node));
+    const assumed = this.face.isOpaque ? ({ type: 'majority' } as const) : null;
+    this.system = readerOf(world.protocol)?.quorums(world.config) ?? assumed;
+    const thaws = actors.map((node) => (down.includes(node) ? 0 : frozenUntil(world.nodes.get(node)!, world.at)));
+    this.until = Math.min(...thaws.filter((at) => at > 0));
+    this.frozen = actors.filter((_, index) => thaws[index]! > 0);
+    this.down = down;
+    this.learners = this.servers.filter((_, index) => learns(this.face, this.face.rolesAt(world.config, index)));
+    this.#erased = erased;
+  }
+
+  responds(node: NodeId): boolean {
+    return this.world.nodes.has(node) && !this.down.includes(node) && !this.frozen.includes(node);
+  }
+
+  hasVote(node: NodeId): boolean {
+    return hasVote(this.world, this.#erased, node);
+  }
+
+  /** Whether packets get from one to the other. With `isLossless`, a link that loses all of them counts as open. */
+  sends(from: NodeId, to: NodeId, isLossless = false): boolean {
+    const { groups, cuts, transport } = this.world;
+    if (!connected(groups, from, to)) return false;
+    if (!isLossless) return isLinkOpen(this.world, from, to);
+    return !cuts.has(directionKey(from, to)) && !(transport === 'tcp' && cuts.has(directionKey(to, from)));
+  }
+
+  talks(a: NodeId, b: NodeId, isLossless = false): boolean {
+    return this.sends(a, b, isLossless) && this.sends(b, a, isLossless);
+  }
+
+  /** The voters that would answer a node. */
+  answering(node: NodeId, isLossless = false): Counts {
+    return (voter) => this.responds(voter) && this.hasVote(voter) && this.talks(node, voter, isLossless);
+  }
+
+  /** The groups of voters in each of which a node needs a quorum. A joint membership has two. */
+  groupsOf(node: NodeId): readonly Nodes[] {
+    const { votes, members, founders, nodes, protocol, config } = this.world;
+    if (votes?.log) return latestVotersOf(votes.log, node);
+    if (members === null) return [readerOf(protocol)?.voters(config, founders) ?? founders];
+    const applied = Math.max(0, ...[...nodes.values()].map((one) => one.applied));
+    return [membershipWith(members, founders, applied).members];
+  }
+
+  /** A leader has completed phase 1. */
+  phasesOf(node: NodeId): readonly Phase[] {
+    return this.leaders().includes(node) ? [2] : [1, 2];
+  }
+
+  isQuorum(node: NodeId, voters: Nodes, counts: Counts, phases = this.phasesOf(node)): boolean {
+    const present = voters.filter(counts);
+    if (this.system === null) return present.length === voters.length;
+    return phases.every((phase) => isQuorum(this.system!, phase, voters, present));
+  }
+
+  hasQuorum(node: NodeId, counts: Counts = this.answering(node), phases?: readonly Phase[]): boolean {
+    return this.groupsOf(node).every((voters) => this.isQuorum(node, voters, counts, phases));
+  }
+
+  /** The servers that believe that they lead, the latest first. */
+  leaders(): Nodes {
+    return this.world.terms.flatMap(({ node, until }) => (until === null ? node : [])).reverse();
+  }
+
+  /** The servers that may ask for votes. */
+  proposers(): Nodes {
+    if (!this.protocol.leaders && !hidesVotes(this.face))
+      return this.protocol.proposers(this.world.config, this.world.founders);
+    return this.servers.filter((node) => this.groupsOf(node).some((voters) => voters.includes(node)));
+  }
+
+  conditionsOf(node: NodeId): NodeConditions {
+    return conditionsOf(Object.fromEntries(this.world.nodes.get(node)?.faults ?? []));
+  }
+
+  /** The time of a packet at a quantile of its link's latency, µs. */
+  delay(from: NodeId, to: NodeId, quantile: number): number {
+    if (from === to) return 0;
+    const { links, network, regions } = this.world;
+    const { latency, jitter } = links.get(directionKey(from, to)) ?? network;
+    const extra = Math.round(quantile * Number(jitter?.max ?? 0));
+    return latencyQuantile(latency!, quantile) + extra + regionDelay(regions, from, to);
+  }
+
+  roundTrip(a: NodeId, b: NodeId, quantile: number): number {
+    return this.delay(a, b, quantile) + this.delay(b, a, quantile);
+  }
+
+  /** The time in which the nearest quorum answers a node, µs. Without one, the time that it would take. */
+  quorumTrip(node: NodeId, quantile: number): number {
+    const answers = this.hasQuorum(node) ? this.answering(node) : () => true;
+    const trips = new Map(this.servers.filter(answers).map((one) => [one, this.roundTrip(node, one, quantile)]));
+    const sorted = [...new Set(trips.values())].sort((a, b) => a - b);
+    const isEnough = (time: number): boolean => this.hasQuorum(node, (one) => (trips.get(one) ?? Infinity) <= time);
+    return sorted.find(isEnough) ?? sorted.at(-1) ?? 0;
+  }
+}
