@@ -90,8 +90,9 @@ export const useFiles = defineStore('files', () => {
     return command.ok;
   }
 
-  async function copy(text: string): Promise<void> {
-    const answer = await run.withErrorToast('Copy', bridge.request('copy', { text }));
+  /** @param html the same content, for programs that paste formatted text */
+  async function copy(text: string, html?: string): Promise<void> {
+    const answer = await run.withErrorToast('Copy', bridge.request('copy', { text, ...(html && { html }) }));
     if (answer.ok) ui.toast({ tone: 'done', title: 'Copied', detail: '' });
   }
 

@@ -41,7 +41,7 @@ export const CORRECTED_SERVICE: Readonly<Record<string, object>> = {
   'engine-8/trace-impossible': { unfinished: 2 },
   'engine-8/trace-paxos': { answered: 0, unfinished: 3, latency: null, firstAnswer: null },
   'engine-8/trace-raft': {
-    latency: { samples: 1, median: 12152799, p99: null, max: 12152799, bounds: ['median', 'max'] },
+    latency: { samples: 1, median: 10302731, p99: null, max: 12152799, bounds: ['median', 'max'] },
   },
   'engine-8/trace-two-values': { unfinished: 2 },
   'engine-9/coordinator-gone': {
@@ -52,5 +52,14 @@ export const CORRECTED_SERVICE: Readonly<Record<string, object>> = {
   'engine-9/trace-erased-disk': { unfinished: 2 },
   'engine-9/trace-votes-do-not-add-up': { unfinished: 2 },
   'engine-9/zab-log-steps': { latency: { samples: 2, median: 0, p99: null, max: 3000000, bounds: ['max'] } },
-  'engine-9/died': { latency: { samples: 0, median: 17152799, p99: null, max: 17152799, bounds: ['median', 'max'] } },
+  'engine-9/died': { latency: { samples: 0, median: 15302731, p99: null, max: 17152799, bounds: ['median', 'max'] } },
+};
+
+/**
+ * The bounds of median times that rows of released periods got wrong, by run: from the released µs to the right ones.
+ * 1.3 gave the longest wait, which the median need never reach.
+ */
+export const CORRECTED_BOUNDS: Readonly<Record<string, Readonly<Record<number, number>>>> = {
+  'engine-10/links': { 9000000: 5518435 },
+  'release/window-bridge': { 11094494: 6505980 },
 };

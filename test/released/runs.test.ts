@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { CORRECTED_SERVICE } from './corrected-service.ts';
+import { CORRECTED_BOUNDS, CORRECTED_SERVICE } from './corrected-service.ts';
 import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
 import { inProcess } from './in-process.ts';
 import {
@@ -33,6 +33,7 @@ interface Summary {
   readonly at: number;
   readonly exact: boolean;
   readonly service?: object;
+  readonly periods?: { islands: { latency: { median: { us: number; open: boolean } } | null }[] }[];
   readonly chosen: { acceptedBy: number[] }[];
 }
 
@@ -79,7 +80,10 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   const summary = jsonLines(output).at(-1)!;
   const { digest, events, at } = saved;
   correctVoters(name, saved.chosen);
-  if (saved.service) Object.assign(saved.service, CORRECTED_SERVICE[`${basename(folder)}/${name}`]);
+  const key = `${basename(folder)}/${name}`;
+  if (saved.service) Object.assign(saved.service, CORRECTED_SERVICE[key]);
+  for (const { latency } of saved.periods?.flatMap(({ islands }) => islands) ?? [])
+    if (latency?.median.open) latency.median.us = CORRECTED_BOUNDS[key]?.[latency.median.us] ?? latency.median.us;
   expect({ errors, ...summary }, `${name}: ${REPLAY_ADVICE}`).toMatchObject({
     errors: '',
     digest,

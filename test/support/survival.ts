@@ -4,7 +4,7 @@ interface Time {
   readonly open: boolean;
 }
 
-/** A quantile of the product-limit curve, computed from its definition. */
+/** A quantile of the product-limit curve, computed from its definition. Beyond the curve, that of the times so far. */
 export function survivalQuantile(times: readonly Time[], share: number): Time | null {
   const sorted = times.toSorted((a, b) => a.us - b.us || Number(a.open) - Number(b.open));
   let survival = 1;
@@ -12,5 +12,5 @@ export function survivalQuantile(times: readonly Time[], share: number): Time | 
     if (!time.open) survival *= 1 - 1 / (sorted.length - i);
     if (survival <= 1 - share + 1e-12) return time;
   }
-  return sorted.at(-1) ?? null;
+  return sorted.length === 0 ? null : { us: sorted[Math.ceil(share * sorted.length - 1e-9) - 1]!.us, open: true };
 }

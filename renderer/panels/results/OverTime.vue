@@ -1,12 +1,19 @@
 <script setup lang="ts">
 /** The figures and charts of the whole run, up to the displayed moment. */
+import { DropdownMenuItem } from 'reka-ui';
 import { computed, shallowRef, watch } from 'vue';
 import { serviceFacts } from '#cluster/results/text.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
+import { serviceSvg } from '#view/chart/service-svg.ts';
+import { runCaption } from '#view/text/results-report.ts';
+import TextMenu from '../../components/TextMenu.vue';
+import { usePictureOffers } from '../../components/use-picture-offers.ts';
+import { canvasOf } from '../../lib/tokens.ts';
 import { useBridge } from '../../run/bridge.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useShownPlace } from '../../stores/shown-place.ts';
+import LowerTools from '../lower/LowerTools.vue';
 import ServiceChart from './ServiceChart.vue';
 
 const run = useRun();
@@ -19,6 +26,16 @@ const facts = computed(() => {
   if (series.value === null) return [];
   const aborts = series.value.aborts.reduce((sum, [, count]) => sum + count, 0);
   return serviceFacts(series.value.service, aborts, places.moment);
+});
+
+const svg = (): string => serviceSvg(series.value!, runCaption(run.session!.header, series.value!.until));
+const pictures = usePictureOffers({
+  name: 'charts',
+  svg,
+  canvas: () => canvasOf(svg()),
+  get disabled() {
+    return series.value === null;
+  },
 });
 
 useShownPlace(async (place) => {
@@ -36,6 +53,13 @@ watch(
 
 <template>
   <div class="service" role="group" aria-label="Over time" tabindex="0">
+    <LowerTools>
+      <TextMenu text="Copy" aria-label="Copy the charts" :disabled="series === null">
+        <DropdownMenuItem v-for="{ title, perform } in pictures" :key="title" class="menu-item" @select="perform">
+          {{ title }}
+        </DropdownMenuItem>
+      </TextMenu>
+    </LowerTools>
     <dl v-if="facts.length > 0" class="flex-wrap">
       <div v-for="{ label, text } in facts" :key="label">
         <dt class="muted-text">{{ label }}</dt>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** A row for each island of each period, for *Results* and for comparisons. The slot is the caption. */
+import { computed } from 'vue';
 import type { PeriodColumn, PeriodLine } from '#cluster/results/period-table.ts';
 import NodeText from '../../components/NodeText.vue';
 import { isTouch } from '../../lib/pointer.ts';
@@ -16,12 +17,18 @@ const props = defineProps<{
   goTo?: (index: number) => void;
 }>();
 
+const figures = computed(() => props.columns.filter(({ isWords }) => !isWords));
+/** Columns of words share the last cell with the notes, which leaves them room to wrap. */
+const words = computed(() => props.columns.find(({ isWords }) => isWords));
+/** The bars are scaled in CSS, so that a growing wait does not redraw the earlier periods. */
+const fullBar = computed(() => Math.max(1, ...props.columns.map((column) => column.fullBar ?? 0)));
+const toneOf = (tone?: string) => tone && `${tone}-text`;
 const memoOf = (index: number) => [...props.sourcesOf(index), String(props.columns.map(({ title }) => title))];
 </script>
 
 <template>
   <div class="scroller">
-    <table aria-label="Results by period and island">
+    <table aria-label="Results by period and island" :style="{ '--full-bar': fullBar }">
       <caption v-if="$slots.default || isTouch">
         <details v-if="isTouch" class="small-print">
           <summary>What the figures mean</summary>
@@ -35,28 +42,34 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
           <th v-if="hasClusters" scope="col">Cluster</th>
           <th scope="col">What changed</th>
           <th scope="col">Island</th>
-          <th v-for="{ title, meaning } in columns" :key="title" scope="col" class="figure" :title="meaning">
+          <th
+            v-for="{ title, meaning, fullBar: hasBars } in figures"
+            :key="title"
+            scope="col"
+            class="figure"
+            :class="{ barred: hasBars }"
+            :title="meaning"
+          >
             {{ title }}
           </th>
-          <th scope="col"><span class="sr-only">Notes</span></th>
+          <th scope="col" class="remark" :title="words?.meaning">
+            <template v-if="words">{{ words.title }}</template>
+            <span v-else class="sr-only">Notes</span>
+          </th>
         </tr>
       </thead>
       <tbody v-for="i in indices" :key="i" v-memo="memoOf(i)" :class="{ 'hover-tint': goTo }" @click="goTo?.(i)">
-        <tr
-          v-for="{ period, row, isFirst, from, cluster, island, cells, note } in linesOf(i)"
-          :key="island"
-          :class="{ short: !row.quorum }"
-        >
+        <tr v-for="{ period, isFirst, span, from, cluster, island, cells, note } in linesOf(i)" :key="island">
           <template v-if="isFirst">
-            <th scope="rowgroup" :rowspan="period.islands.length" class="from muted-text">{{ from }}</th>
-            <th v-if="hasClusters" scope="rowgroup" :rowspan="period.islands.length">
+            <th scope="rowgroup" :rowspan="span" class="from muted-text">{{ from }}</th>
+            <th v-if="hasClusters" scope="rowgroup" :rowspan="span">
               <span class="cluster">{{ cluster }}</span>
             </th>
-            <th scope="rowgroup" :rowspan="period.islands.length">
-              <button v-if="goTo" type="button" class="act bare-button" aria-description="Shows this period">
-                {{ period.act }}
+            <th scope="rowgroup" :rowspan="span">
+              <button v-if="goTo" type="button" class="act bare-button" aria-description="Shows the end of this period">
+                {{ period.title }}
               </button>
-              <span v-else class="act">{{ period.act }}</span>
+              <span v-else class="act">{{ period.title }}</span>
             </th>
           </template>
           <td>
@@ -64,15 +77,21 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
             <NodeText v-else class="nodes" :text="island" />
           </td>
           <td
-            v-for="(cell, at) in cells"
+            v-for="({ text, tone, bar }, at) in cells.slice(0, figures.length)"
             :key="at"
             class="figure"
-            :data-title="columns[at]?.title"
-            :class="{ 'muted-text': cell === '0', 'warn-text': /^(over|no) /.test(cell) }"
+            :class="[toneOf(tone), { barred: figures[at]?.fullBar }]"
+            :data-title="figures[at]?.title"
+            :style="bar && { '--bar': bar }"
           >
-            {{ cell }}
+            {{ text }}
           </td>
-          <td class="remark small-print">{{ note }}</td>
+          <td class="remark small-print">
+            <template v-for="({ text, tone }, at) in cells.slice(figures.length)" :key="at">
+              <span v-if="text" :class="toneOf(tone)">{{ text }}{{ note && '; ' }}</span>
+            </template>
+            <template v-if="note">{{ note }}</template>
+          </td>
         </tr>
       </tbody>
     </table>
@@ -144,9 +163,14 @@ tbody {
   max-width: 19cqw;
   padding: 0;
   font: inherit;
-  font-weight: 600;
   text-align: left;
   overflow-wrap: anywhere;
+}
+
+.act,
+.cluster,
+.barred.warn-text {
+  font-weight: 600;
 }
 
 .from,
@@ -164,8 +188,26 @@ tbody {
   padding-left: var(--space-4);
 }
 
-.short td {
-  background: var(--sea);
+.barred {
+  --bar-room: 44px;
+
+  padding-right: 0;
+}
+
+.barred::after {
+  --length: calc(var(--bar-room) * var(--bar, 0) / var(--full-bar));
+
+  content: '';
+  display: inline-block;
+  width: var(--length);
+  height: 8px;
+  margin: 0 calc(var(--bar-room) - var(--length)) 0 5px;
+  border-radius: 2px;
+  background: var(--text-3);
+}
+
+.barred.warn-text::after {
+  background: currentcolor;
 }
 
 @container (max-width: 920px) {
@@ -179,6 +221,14 @@ tbody {
 
   thead .figure {
     white-space: normal;
+  }
+
+  .barred {
+    --bar-room: 24px;
+  }
+
+  thead .barred::after {
+    display: none;
   }
 
   .remark {
@@ -197,10 +247,6 @@ tbody {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;
-  }
-
-  .short {
-    background: var(--sea);
   }
 
   th:last-of-type {

@@ -2,7 +2,8 @@
 /** What each act did, up to the shown moment: as a table by period and island, or as charts. */
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { periodsMarkdown, periodsTsv } from '#cluster/results/period-table.ts';
+import { periodsCsv } from '#cluster/results/period-json.ts';
+import { resultsForClipboard } from '#view/text/results-report.ts';
 import { useFindable } from '../../actions/findable.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import TextMenu from '../../components/TextMenu.vue';
@@ -26,13 +27,16 @@ const wantsCharts = ref(false);
 const hasTime = computed(() => run.world?.byHand !== true || run.frameNow > 0);
 const showsCharts = computed(() => wantsCharts.value && hasTime.value);
 const copies = [
-  { title: 'Copy for a spreadsheet', write: periodsTsv },
-  { title: 'Copy for a report (Markdown)', write: periodsMarkdown },
-].map(({ title, write }) => ({
-  title,
-  about: 'results table',
-  perform: () => files.copy(write(periods.shown, run.protocol)),
-}));
+  { title: 'Copy the table', perform: copyTable },
+  // Spreadsheets split pasted text at tabs.
+  { title: 'Copy for a spreadsheet', perform: () => files.copy(periodsCsv(periods.shown, run.protocol, '\t')) },
+].map((entry) => ({ ...entry, about: 'results table report markdown' }));
+
+async function copyTable(): Promise<void> {
+  if (run.session === null) return;
+  const { text, html } = resultsForClipboard(run.session.header, periods.shown);
+  await files.copy(text, html);
+}
 
 // The charts borrow the stage's room while they are shown.
 let wasFull = false;
@@ -67,7 +71,7 @@ useFindable(() => [
         <button v-if="hasTime" type="button" class="button ghost word" @click="wantsCharts = !wantsCharts">
           {{ showsCharts ? 'Table' : 'Over time' }}
         </button>
-        <TextMenu text="Copy" aria-label="Copy the results">
+        <TextMenu v-if="!showsCharts" text="Copy" aria-label="Copy the results">
           <DropdownMenuItem v-for="{ title, perform } in copies" :key="title" class="menu-item" @select="perform">
             {{ title }}
           </DropdownMenuItem>

@@ -16,9 +16,9 @@ const columns = computed(() => periodColumns(periods.shown, run.protocol));
 const linesOf = (i: number) => periodLines(periods.shown[i]!, periods.moments[i]!, columns.value, run.protocol);
 const sourcesOf = (i: number) => [periods.shown[i], periods.moments[i]];
 
-/** A period that is over is shown at its end, where the table still has its figures. The current one, at its start. */
+/** Goes to the period's end, where its row is complete. In the past, the last row's end is still to come. */
 function goTo(index: number): void {
-  timeline.seek(periods.shown[index + 1]?.seq ?? periods.shown[index]!.actEnd);
+  timeline.seek((periods.shown[index + 1] ?? periods.all[index + 1])?.seq ?? timeline.total);
 }
 </script>
 

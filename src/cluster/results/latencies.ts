@@ -58,7 +58,7 @@ export class Latencies {
    * longer. Without such requests, it is the quantile by nearest rank.
    * @param share above 0; 1 gives the worst
    * @param waiting how long each open request has waited
-   * @returns the longest wait, as a bound, if too few were answered; `null` if there was no request
+   * @returns `bound` if too few were answered; `null` if there was no request
    */
   estimate(share: number, waiting: readonly number[] = []): Estimate | null {
     const bounds = new Float64Array(this.#bounds.concat(waiting)).sort();
@@ -72,7 +72,24 @@ export class Latencies {
       unanswered -= (end - passed) * weight;
       passed = end;
     }
-    return bounds.length === 0 ? null : { us: bounds.at(-1)!, open: true };
+    return bounds.length === 0 ? null : this.bound(share, waiting);
+  }
+
+  /**
+   * Returns the quantile of the times so far, in which an unanswered request counts with its wait. No time can shrink,
+   * so the quantile that these requests turn out to have is at least this. There must be a request.
+   */
+  bound(share: number, waiting: readonly number[]): Estimate {
+    const bounds = new Float64Array(this.#bounds.concat(waiting)).sort();
+    const wanted = Math.max(1, Math.ceil(share * (this.count + bounds.length) - EPSILON));
+    const latency = (rank: number): number => (rank === this.count - 1 ? this.max : this.at(rank));
+    // Finds how many of the `wanted` shortest times are waits.
+    const waits = partitionPoint(
+      Math.max(0, wanted - this.count),
+      Math.min(wanted, bounds.length),
+      (i) => bounds[i]! < latency(wanted - i - 1),
+    );
+    return { us: Math.max(bounds[waits - 1] ?? 0, waits < wanted ? latency(wanted - waits - 1) : 0), open: true };
   }
 
   /** @param rank 0 (the shortest) to `count - 1` */

@@ -1,43 +1,36 @@
-/** The account as `--json` and the library give it. src/entry/library/types.ts documents the fields. */
+/** The account as data: for `--json` and the library, and for spreadsheets. */
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import { faceOf } from '#protocols/kits.ts';
+import { csvOf } from '#util/csv.ts';
+import { ROW_FIELDS, type RowField } from './period-fields.ts';
 import type { IslandRow, Period } from './period.ts';
 
-/** The field has this name in every protocol. */
-export const CAMPAIGNS_FIELD = 'ballots';
+type RowJson = { readonly [name in keyof typeof ROW_FIELDS]: ReturnType<(typeof ROW_FIELDS)[name]['json']> };
+
+/** The columns of version 1.3 keep their places, so the period's title follows them. */
+const TITLE_COLUMN = 25;
+
+const fields = Object.entries(ROW_FIELDS) as [string, RowField<unknown>][];
 
 export function periodsJson(periods: readonly Period[], protocol: AnyProtocol) {
-  return periods.map(({ from, to, seq, act, isByHand, islands }) => ({
-    from,
-    to,
-    seq,
-    act,
-    islands: islands.map((row) => rowJson(row, protocol, isByHand)),
-  }));
+  const rowJson = (row: IslandRow, period: Period) =>
+    Object.fromEntries(fields.map(([name, field]) => [name, field.json(row, protocol, period)])) as RowJson;
+  return periods.map((period) => {
+    const { from, to, seq, act, title, islands } = period;
+    return { from, to, seq, act, title, islands: islands.map((row) => rowJson(row, period)) };
+  });
 }
 
-function rowJson(row: IslandRow, protocol: AnyProtocol, isByHand: boolean) {
-  const { nodes, down, clients, quorum, asked, answered, lost, waiting, failed, earlier, catchUps } = row;
-  const { elections, outcome } = faceOf(protocol);
-  return {
-    nodes,
-    down,
-    clients,
-    quorum,
-    asked,
-    answered,
-    lost,
-    waiting,
-    failed,
-    latency: isByHand ? null : row.latency,
-    [CAMPAIGNS_FIELD]: elections ? row.campaigns : null,
-    won: protocol.leaders ? row.won : null,
-    aborts: outcome ? row.aborts : null,
-    decisions: row.chosen.count,
-    earlier,
-    catchUps: catchUps.map(({ node, learned, left, us }) => ({ node, learned, left, us })),
-    behind: row.behind,
-    discarded: row.discards.map(({ node, count }) => ({ node, count })),
-    blocked: row.blocked.nodes,
-  };
+/** Every row is complete and has plain numbers, so that a spreadsheet can sort and chart it. */
+export function periodsCsv(periods: readonly Period[], protocol: AnyProtocol, separator = ','): string {
+  const head = ['from_s', 'to_s', 'act', ...fields.flatMap(([, { csv = {} }]) => Object.keys(csv))];
+  const rows = periods.flatMap((period) =>
+    period.islands.map((row) => {
+      const figures = fields.flatMap(([, field]) =>
+        Object.values(field.csv ?? {}).map((of) => of(field.json(row, protocol, period)) ?? ''),
+      );
+      const { from, to, act, title } = period;
+      return [from / 1_000_000, to / 1_000_000, act, ...figures].toSpliced(TITLE_COLUMN, 0, title);
+    }),
+  );
+  return csvOf([head.toSpliced(TITLE_COLUMN, 0, 'title'), ...rows], separator);
 }

@@ -1,129 +1,91 @@
-/** The account as a table of words, for *Results*, the terminal and reports, and as one of numbers for spreadsheets. */
+/** The account as a table of words, for *Results*, the terminal and reports. */
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { csvOf } from '#util/csv.ts';
-import { capital, latencyText, momentText } from '#util/format.ts';
-import { pluralOf } from '#util/plural.ts';
-import { estimateText, type Estimate } from './latencies.ts';
-import { CAMPAIGNS_FIELD, periodsJson } from './period-json.ts';
-import { quorumWords, SELF_NOMINATION } from './period-story.ts';
+import { latencyText, momentText } from '#util/format.ts';
+import { longestWait, namesText, ROW_FIELDS, type PeriodCell, type PeriodColumn } from './period-fields.ts';
+import { quorumWords } from './period-story.ts';
 import type { IslandRow, Period } from './period.ts';
 
-export interface PeriodColumn {
-  readonly key: 'asked' | 'answered' | 'waiting' | 'failed' | 'median' | 'worst' | 'attempts';
-  readonly title: string;
-  readonly meaning: string;
-  cell(row: IslandRow, period: Period): string;
-}
+export type { PeriodColumn };
+
+/** The largest island of a split is called *the other 14* if it has more servers than this. */
+const LISTED_MAX = 6;
 
 export interface PeriodLine {
   readonly period: Period;
-  readonly row: IslandRow;
-  /** Whether it is the period's first line, which shows `from` and the act. */
+  /** Whether it is the period's first line, which shows `from` and the title. */
   readonly isFirst: boolean;
+  /** The number of the period's lines. */
+  readonly span: number;
   readonly from: string;
   readonly island: string;
   /** One for each column. */
-  readonly cells: readonly string[];
+  readonly cells: readonly PeriodCell[];
   readonly note: string;
 }
 
-export interface PeriodTable {
-  /** The columns of figures, which follow *From*, *What changed* and *Island*. */
-  readonly columns: readonly PeriodColumn[];
-  readonly lines: readonly PeriodLine[];
+/** Returns the columns that follow *From*, *What changed* and *Island*. */
+export function periodColumns(periods: readonly Period[], protocol: AnyProtocol): PeriodColumn[] {
+  const rows = periods.flatMap(({ islands }) => islands);
+  const isTimed = periods.some(({ isByHand, from, to }) => !isByHand && to > from) || !periods.at(-1)?.isByHand;
+  return Object.values(ROW_FIELDS)
+    .flatMap((field) => field.column?.({ protocol, rows, isTimed }) || [])
+    .sort((a, b) => a.place - b.place);
 }
 
-export function periodTable(periods: readonly Period[], protocol: AnyProtocol): PeriodTable {
-  const columns = periodColumns(periods, protocol);
-  const moments = momentTexts(periods);
-  return { columns, lines: periods.flatMap((period, i) => periodLines(period, moments[i]!, columns, protocol)) };
-}
-
+/** Returns a line for each island. Those with neither a quorum nor a request share one. */
 export function periodLines(
   period: Period,
   from: string,
   columns: readonly PeriodColumn[],
   protocol: AnyProtocol,
 ): PeriodLine[] {
-  return period.islands.map((row, index) => ({
-    period,
-    row,
-    isFirst: index === 0,
-    from,
-    island: namesText(period.islands.length > 1 ? [...row.nodes, ...row.clients] : row.nodes),
-    cells: columns.map((column) => column.cell(row, period)),
-    note: noteOf(row, period, protocol),
-  }));
+  const idle = period.islands.filter(({ quorum, longest }) => !quorum && longest === null);
+  const groups = period.islands.flatMap((row) => (row === idle[0] ? [idle] : idle.includes(row) ? [] : [[row]]));
+  return groups.map((rows, index) => {
+    const row = rows.reduce(joined);
+    return {
+      period,
+      isFirst: index === 0,
+      span: groups.length,
+      from,
+      island: rows.map((one) => islandText(one, period)).join(' | '),
+      cells: columns.map((column) => column.cell(row, period)),
+      note: noteOf(row, period, protocol),
+    };
+  });
 }
 
-export function periodColumns(periods: readonly Period[], protocol: AnyProtocol): PeriodColumn[] {
-  const count = (key: 'asked' | 'answered' | 'waiting' | 'failed', meaning: string): PeriodColumn => ({
-    key,
-    title: capital(key),
-    meaning,
-    cell: (row) => String(row[key]),
+/** Adds up the counts and lists of two islands without requests. */
+function joined(a: IslandRow, b: IslandRow): IslandRow {
+  const sums = Object.entries(a).map(([name, own]) => {
+    const other = b[name as keyof IslandRow];
+    if (typeof own === 'number') return [name, own + (other as number)];
+    return [name, Array.isArray(own) ? own.concat(other) : own];
   });
-  const time = (key: 'median' | 'worst', title: string, which: string): PeriodColumn => ({
-    key,
-    title,
-    meaning: `The ${which} time of this row’s ${protocol.leaders ? 'writes' : 'proposals'}, counting those that still wait. “Over” marks a lower bound.`,
-    cell: ({ latency, asked, answered, rejected, refused }, { isByHand }) => {
-      if (isByHand) return '–';
-      // The short wait of the one request that has not failed yet would make the row look fast.
-      if (rejected > 0 && answered === 0) return 'no commit';
-      if (refused > asked / 2 && answered === 0) return 'no answer';
-      return latency === null || (latency[key].open && latency[key].us === 0) ? '–' : estimateText(latency[key]);
-    },
-  });
-  const hasFailures = periods.some(({ islands }) => islands.some(({ failed }) => failed > 0));
-  const isTimed = periods.some(({ isByHand, from, to }) => !isByHand && to > from) || !periods.at(-1)?.isByHand;
-  return [
-    count('asked', 'Requests made on this island in this period. Retries do not count.'),
-    count('answered', 'Those of them whose asker learned the outcome in this period.'),
-    count('waiting', 'Those of them that still wait at the end of this period.'),
-    ...(hasFailures ? [count('failed', 'Those of them that were refused, aborted, given up or lost in a crash.')] : []),
-    ...(isTimed ? [time('median', 'Time to answer', 'median'), time('worst', 'Worst', 'longest')] : []),
-    { key: 'attempts', ...attemptsColumn(protocol) },
-  ];
-}
-
-function attemptsColumn(protocol: AnyProtocol): Omit<PeriodColumn, 'key'> {
-  const { elections, words } = faceOf(protocol);
-  if (!protocol.leaders) {
-    if (!elections)
-      return { title: 'Aborts', meaning: 'Transactions aborted here.', cell: ({ aborts }) => String(aborts) };
-    const title = capital(pluralOf(words.rank));
-    return {
-      title,
-      meaning: `${title} begun on this island in this period.`,
-      cell: ({ campaigns }) => String(campaigns),
-    };
-  }
-  if (!elections)
-    return {
-      title: 'Elections',
-      meaning: 'How often a server reported that it had become the leader.',
-      cell: ({ won }) => (won === 0 ? '–' : `${won} won`),
-    };
-  const remark = elections.hasSelfNomination
-    ? `One election has several campaigns, since ${SELF_NOMINATION}.`
-    : 'Pre-votes do not count.';
   return {
-    title: 'Elections',
-    meaning: `Campaigns begun on this island in this period, and elections won, whenever they began. ${remark}`,
-    cell: ({ campaigns, won }) => (campaigns + won === 0 ? '0' : `${campaigns} (${won} won)`),
+    ...(Object.fromEntries(sums) as IslandRow),
+    chosen: { ...a.chosen, count: a.chosen.count + b.chosen.count },
+    blocked: { ...a.blocked, nodes: [...a.blocked.nodes, ...b.blocked.nodes] },
   };
 }
 
+function islandText(row: IslandRow, { islands }: Period): string {
+  const { nodes, clients } = row;
+  if (islands.length === 1) return 'all';
+  const others = islands.filter((one) => one !== row).map((one) => one.nodes.length);
+  if (nodes.length <= Math.max(LISTED_MAX, ...others)) return namesText([...nodes, ...clients]);
+  const servers = others.some(Boolean) ? `the other ${nodes.length}` : `all ${nodes.length}`;
+  return clients.length === 0 ? servers : `${servers}, ${namesText(clients)}`;
+}
+
+/** Says what no column does. */
 function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyProtocol): string {
-  const { nodes, down, quorum, answered, rejected, lost, earlier, catchUps, blocked, latency, slowestRead } = row;
+  const { nodes, down, quorum, answered, rejected, earlier, catchUps, blocked } = row;
   const caughtUp = catchUps.filter(({ learned, own, left }) => left === 0 && learned > own);
-  const slowest = isByHand
-    ? ''
-    : `${earlier.answered > 1 ? ', the slowest' : ''} after ${latencyText(earlier.longest ?? 0)}`;
   const within = isByHand ? '' : ` in ${latencyText(Math.max(0, ...caughtUp.map(({ us }) => us)))}`;
+  const [lost, whole] = [row.lost + earlier.lost, earlier.longest ?? 0];
   return [
     violations.length > 0 && 'a check failed in this period',
     !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
@@ -131,11 +93,8 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
     blocked.nodes.length > 0 && `${nodeList(blocked.nodes)} blocked`,
     rejected > 0 && answered > 0 && !isByHand && `times omit ${rejected} aborted`,
     row.won > row.campaigns && faceOf(protocol).elections && 'the winning campaign began earlier',
+    !isByHand && whole > (longestWait(row) ?? 0) && `one answered after ${latencyText(whole)}`,
     lost > 0 && `${lost} lost to another value`,
-    slowestRead > 2 * (latency?.worst.us ?? 0) && `a read took ${latencyText(slowestRead)}`,
-    earlier.answered > 0 && `${earlier.answered} earlier answered${slowest}`,
-    earlier.failed > 0 && `${earlier.failed} earlier failed`,
-    earlier.waiting > 0 && `${earlier.waiting} earlier waiting`,
     caughtUp.length > 0 && `${nodeList(caughtUp.map(({ node }) => node))} caught up${within}`,
     ...row.behind.map(({ node, count }) => `${nodeList([node])} behind by ${count}`),
   ]
@@ -154,48 +113,34 @@ export function momentTexts(periods: readonly Pick<Period, 'from' | 'isByHand'>[
   return periods.map(({ from, isByHand }) => (isByHand ? '' : momentText(from, Math.max(decimals, decimalsMin))));
 }
 
+/** Returns the whole table as text, with its titles in the first row, and says which columns hold figures. */
+export function periodTexts(periods: readonly Period[], protocol: AnyProtocol) {
+  const columns = periodColumns(periods, protocol);
+  const moments = momentTexts(periods);
+  const lines = periods.flatMap((period, i) => periodLines(period, moments[i]!, columns, protocol));
+  return {
+    isFigure: [false, false, false, ...columns.map(({ isWords }) => !isWords), false],
+    rows: [
+      ['From', 'What changed', 'Island', ...columns.map(({ title }) => title), 'Notes'],
+      ...lines.map(({ isFirst, from, period, island, cells, note }) => [
+        ...(isFirst ? [from, period.title] : ['', '']),
+        island,
+        ...cells.map(({ text }) => text),
+        note,
+      ]),
+    ],
+  };
+}
+
 export function periodsMarkdown(periods: readonly Period[], protocol: AnyProtocol): string {
-  const { columns, lines } = periodTable(periods, protocol);
-  return [
-    ['From', 'What changed', 'Island', ...columns.map(({ title }) => title), 'Notes'],
-    ['---', '---', '---', ...columns.map(() => '---:'), '---'],
-    ...lines.map(({ isFirst, from, period, island, cells, note }) => [
-      ...(isFirst ? [from, period.act] : ['', '']),
-      island,
-      ...cells,
-      note,
-    ]),
-  ]
-    .map((cells) => `| ${cells.map((cell) => cell.replace(/[\\|*_`<>[\]&~]/g, '\\$&')).join(' | ')} |\n`)
+  const { isFigure, rows } = periodTexts(periods, protocol);
+  const rule = isFigure.map((is) => (is ? '---:' : '---'));
+  return rows
+    .toSpliced(1, 0, rule)
+    .map((cells) => `| ${cells.map(markdownText).join(' | ')} |\n`)
     .join('');
 }
 
-const SHEET_HEAD = [
-  'from_s', 'to_s', 'act', 'nodes', 'down', 'clients', 'quorum', 'asked', 'answered', 'lost', 'waiting', 'failed',
-  'median_s', 'median_is_bound', 'worst_s', 'worst_is_bound', CAMPAIGNS_FIELD, 'won', 'aborts', 'decisions',
-  'earlier_answered', 'earlier_lost', 'earlier_failed', 'earlier_waiting', 'earlier_longest_s',
-]; // prettier-ignore
-
-/** Every row is complete and has plain numbers, so that a spreadsheet can sort and chart it. */
-export function periodsCsv(periods: readonly Period[], protocol: AnyProtocol, separator = ','): string {
-  const seconds = (us: number | null) => (us === null ? '' : us / 1_000_000);
-  const time = (estimate?: Estimate) => (estimate ? [seconds(estimate.us), estimate.open] : ['', '']);
-  const rows = periodsJson(periods, protocol).flatMap(({ from, to, act, islands }) =>
-    islands.map(({ earlier, latency, ...row }) => [
-      seconds(from), seconds(to), act, ...[row.nodes, row.down, row.clients].map(namesText), row.quorum,
-      row.asked, row.answered, row.lost, row.waiting, row.failed, ...time(latency?.median), ...time(latency?.worst),
-      row[CAMPAIGNS_FIELD] ?? '', row.won ?? '', row.aborts ?? '', row.decisions,
-      earlier.answered, earlier.lost, earlier.failed, earlier.waiting, seconds(earlier.longest),
-    ]),
-  ); // prettier-ignore
-  return csvOf([SHEET_HEAD, ...rows], separator);
-}
-
-/** Spreadsheets split pasted text at tabs. */
-export function periodsTsv(periods: readonly Period[], protocol: AnyProtocol): string {
-  return periodsCsv(periods, protocol, '\t');
-}
-
-function namesText(nodes: readonly NodeId[]): string {
-  return nodes.map(nameOf).join(' ');
+export function markdownText(text: string): string {
+  return text.replace(/[\\|*_`<>[\]&~]/g, '\\$&');
 }

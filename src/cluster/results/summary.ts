@@ -110,8 +110,11 @@ export class ServiceTally {
 
   /** Estimates a quantile of write latency. A write that has not waited yet, as By hand, says nothing about it. */
   latency(share: number, now: number): Estimate | null {
-    const waits = [...this.#waiting.writes].map(({ at }) => now - at).filter((us) => us > 0);
-    return this.#latencies.estimate(share, waits);
+    const all = [...this.#waiting.writes].map(({ at }) => now - at);
+    const waits = all.filter((us) => us > 0);
+    const estimate = this.#latencies.estimate(share, waits);
+    // Yet such a write may turn out to be quick, so a bound must count it.
+    return estimate?.open ? this.#latencies.bound(share, all) : estimate;
   }
 
   /** Returns the total time without a leader that can reach a quorum, including the first election. */

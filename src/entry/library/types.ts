@@ -201,6 +201,8 @@ interface IslandResult {
   readonly discarded: readonly { readonly node: number; readonly count: number }[];
   /** The participants of a transaction that have said yes and are blocked at the end. */
   readonly blocked: readonly number[];
+  /** The most time that one request, of any period and kind, spent waiting within this one; `null` without a request. */
+  readonly longestWait: number | null;
 }
 
 interface AnswerCounts {
@@ -386,6 +388,8 @@ export interface RunResult {
     readonly seq: number;
     /** What changed, with the new value, such as `Loss 40 %`. */
     readonly act: string;
+    /** Its name in the window, by what moved, such as `n9 cut off`. */
+    readonly title: string;
     readonly islands: readonly IslandResult[];
   }[];
   /** For a given state: whether a run can reach it. */

@@ -58,13 +58,16 @@ export function onDrop(take: (files: readonly File[]) => void): void {
     });
 }
 
+function writeClipboard(parts: { readonly [type: string]: BlobPart }): Promise<void> {
+  const blobs = Object.entries(parts).map(([type, data]) => [type, new Blob([data], { type })] as const);
+  return navigator.clipboard.write([new ClipboardItem(Object.fromEntries(blobs))]);
+}
+
 export async function copyInBrowser(what: CoreOutput<'copy'>): Promise<null> {
   try {
-    if ('text' in what) await navigator.clipboard.writeText(what.text);
-    else
-      await navigator.clipboard.write([
-        new ClipboardItem({ 'image/png': new Blob([what.png], { type: 'image/png' }) }),
-      ]);
+    if ('png' in what) await writeClipboard({ 'image/png': what.png });
+    else if (what.html === undefined) await navigator.clipboard.writeText(what.text);
+    else await writeClipboard({ 'text/plain': what.text, 'text/html': what.html });
     return null;
   } catch {
     throw new Refusal(

@@ -206,7 +206,7 @@ export const coreRequests = {
     data: z.union([z.string(), z.instanceof(Uint8Array)]),
   }),
   copy: z.union([
-    z.strictObject({ text: z.string().max(20_000_000) }),
+    z.strictObject({ text: z.string().max(20_000_000), html: z.string().max(100_000_000).optional() }),
     z.strictObject({ png: z.instanceof(Uint8Array) }),
   ]),
   /** Asks for a file and saves diagnostics for a problem report. */

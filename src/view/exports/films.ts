@@ -1,4 +1,5 @@
 import { plainSentence, type LogRow } from '../text/log.ts';
+import { resultsHtml } from '../text/results-report.ts';
 import { newValuesText } from '#cluster/results/setting-changes.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { stepAt } from '#cluster/world/place.ts';
@@ -9,6 +10,7 @@ import type { Film, Reel } from '../stage/film/film.ts';
 import { Recorder } from '../stage/film/recorder.ts';
 import { hiddenKinds } from './diagram.ts';
 import { cutText, type Exporter, type RunWriter, type ExportSubject } from './format.ts';
+import { periodCounter } from './results.ts';
 
 /**
  * Size limits in characters, so that a browser opens the file in seconds. An animation keeps all of its SVG in the DOM.
@@ -36,17 +38,31 @@ export const animation: Exporter = {
 export const handout: Exporter = {
   groups,
   extension: 'html',
-  writer: (subject) => filmWriter('handout', subject, JSON.stringify),
+  writer(subject) {
+    const counter = periodCounter(subject);
+    const film = filmWriter('handout', subject, (reel, until) =>
+      JSON.stringify({ ...reel, results: resultsHtml(subject.header, counter.periods(until)) }),
+    );
+    return {
+      ...film,
+      write: (row) => counter.take(row) + film.write(row),
+      skip(row) {
+        counter.take(row);
+        film.skip!(row);
+      },
+    };
+  },
 };
 
 function filmWriter(
   picture: keyof typeof SIZE_MAX,
   subject: ExportSubject,
-  textOf: (reel: Omit<Reel, 'name'>) => string,
+  textOf: (reel: Omit<Reel, 'name'>, until: number) => string,
 ): RunWriter {
   const { protocol, from, notes, world } = subject;
   const recorder = new Recorder({
     ...subject,
+    isGiven: subject.header.given !== undefined,
     hidden: hiddenKinds(subject),
     notes: picture === 'handout' ? notes : [],
     stops: [...new Set(notes.map(({ at }) => at))].sort((a, b) => a - b),
@@ -120,11 +136,14 @@ function filmWriter(
         ...note,
         at: recorder.noteTimes.get(note) ?? recorder.clock.filmTime(note.at, note.seq - 1),
       }));
-      return textOf({
-        film: shown,
-        lines: [...stepLines(), ...[...lines, ...breachLines()].map(afterQuestions)].sort((a, b) => a.at - b.at),
-        notes: timed.filter(({ at }) => at >= from && at <= shown.until),
-      });
+      return textOf(
+        {
+          film: shown,
+          lines: [...stepLines(), ...[...lines, ...breachLines()].map(afterQuestions)].sort((a, b) => a.at - b.at),
+          notes: timed.filter(({ at }) => at >= from && at <= shown.until),
+        },
+        until,
+      );
     },
   };
 }

@@ -4,7 +4,7 @@ import type { StagePlaces } from '#cluster/run-file/stage.ts';
 import { sentence, type LogGroup, type LogRow } from '../text/log.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { placeText, stepAt, type StepHistory } from '#cluster/world/place.ts';
-import type { RunPlace } from '#cluster/setup/run.ts';
+import type { RunHeader, RunPlace } from '#cluster/setup/run.ts';
 
 /** A range of virtual time, both ends included, µs. */
 export interface ExportRange {
@@ -14,9 +14,8 @@ export interface ExportRange {
 
 export interface ExportSubject extends ExportRange {
   readonly protocol: AnyProtocol;
+  readonly header: RunHeader;
   readonly title: string;
-  /** Whether the run starts from a given state. */
-  readonly isGiven: boolean;
   readonly notes: readonly RunNote[];
   /** The steps of the whole run. */
   readonly record: StepHistory;

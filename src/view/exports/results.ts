@@ -1,33 +1,44 @@
 import { periodsOf } from '#cluster/results/account.ts';
-import { periodsCsv, periodsMarkdown } from '#cluster/results/period-table.ts';
+import { periodsCsv } from '#cluster/results/period-json.ts';
+import { periodsMarkdown } from '#cluster/results/period-table.ts';
+import type { Period } from '#cluster/results/period.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
 import { applyEvent, forkWorld } from '#cluster/world/world.ts';
 import { logGroups, type LogRow } from '../text/log.ts';
-import type { Exporter } from './format.ts';
+import type { Exporter, ExportSubject } from './format.ts';
 
 export const resultsCsv = results('csv', periodsCsv);
 export const resultsMarkdown = results('md', periodsMarkdown);
 
-/** Writes the table of periods. A period that began before the exported range, and reaches into it, stays whole. */
+/** Takes every row of an export. A period that began before the exported range, and reaches into it, stays whole. */
+export function periodCounter({ from, world: start }: ExportSubject) {
+  // The log needs the world after each event, and a writer is shown the one before it.
+  const world = { ...forkWorld(start), attempts: null };
+  const log = new ServiceLog(world);
+  return {
+    take({ event }: LogRow): string {
+      log.take(event, world, applyEvent(world, event));
+      return '';
+    },
+    periods: (until: number): Period[] =>
+      periodsOf(world, log.records(), until).filter((one) => one.to > from || one.from >= from),
+  };
+}
+
 function results(extension: string, tableOf: typeof periodsMarkdown): Exporter {
   return {
     groups: logGroups,
     extension,
-    writer({ protocol, from, warn, world: start }) {
-      // The log needs the world after each event, and a writer is shown the one before it.
-      const world = { ...forkWorld(start), attempts: null };
-      const log = new ServiceLog(world);
-      function take({ event }: LogRow): string {
-        log.take(event, world, applyEvent(world, event));
-        return '';
-      }
+    writer(subject) {
+      const { protocol, from, warn } = subject;
+      const counter = periodCounter(subject);
       function foot(until: number): string {
-        const periods = periodsOf(world, log.records(), until).filter((one) => one.to > from || one.from >= from);
+        const periods = counter.periods(until);
         const first = periods[0]?.from ?? from;
         if (first < from) warn(`The results begin at ${first / 1e6} s, because a period is counted whole.`);
         return tableOf(periods, protocol);
       }
-      return { write: take, skip: take, foot };
+      return { write: counter.take, skip: counter.take, foot };
     },
   };
 }

@@ -9,8 +9,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import type { OpenedRun } from '#scenario/run-file.ts';
-import type { Reel } from '../stage/film/film.ts';
-import { handoutPage } from '../stage/film/page.ts';
+import { handoutPage, type HandoutBranch } from '../stage/film/page.ts';
 import { Refusal } from '#util/refusal.ts';
 import { watchOf } from '#scenario/digest-watch.ts';
 import { printable } from '#util/printable.ts';
@@ -77,10 +76,10 @@ export async function writeRun(source: ExportSource, request: WriteRunRequest): 
   ];
   if (all.length > BRANCHES_MAX)
     request.warn(`The handout holds ${BRANCHES_MAX} of ${all.length} branches. Export the others one by one.`);
-  const reels: Reel[] = [];
+  const reels: HandoutBranch[] = [];
   for (const branch of all.slice(0, BRANCHES_MAX)) {
     const { name } = branch;
-    const put = (json: string): void => void reels.push({ ...(JSON.parse(json) as Reel), name });
+    const put = (json: string): void => void reels.push({ ...(JSON.parse(json) as HandoutBranch), name });
     const warn = (warning: string): void => request.warn(all.length === 1 ? warning : `${name}: ${warning}`);
     if (!(await writeBranch(branch, { ...request, put, warn }))) return false;
   }
@@ -101,13 +100,12 @@ async function writeBranch(source: ExportSource, request: WriteRunRequest): Prom
   const cluster = new InlineCluster(run.header);
   const { log, protocol } = cluster.scheduler;
   const warn = (problem: string): void => request.warn(`${problem} ${request.advice}`);
-  const isGiven = run.header.given !== undefined;
   const named = <T>(word: () => T): T => withNames(run.header.names, word);
   const writer = named(() =>
     formats[format].writer({
       protocol,
+      header: run.header,
       title,
-      isGiven,
       notes,
       record,
       places,

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { ref } from 'vue';
 import { findableEntries } from '#renderer/actions/findable.ts';
 import LowerPanel from '#renderer/panels/lower/LowerPanel.vue';
+import OverTime from '#renderer/panels/results/OverTime.vue';
 import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { placeBands } from '#renderer/panels/timeline/bands.ts';
@@ -13,6 +14,7 @@ import { usePanes } from '#renderer/stores/panes.ts';
 import { usePeriods } from '#renderer/stores/periods.ts';
 import { protocols } from '#protocols/kits.ts';
 import { estimateText } from '#cluster/results/latencies.ts';
+import { latencyText } from '#util/format.ts';
 import { inProcess } from '#test/released/in-process.ts';
 import { runOf } from '#test/support/scenarios.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
@@ -30,7 +32,7 @@ const MINORITY = `{ synod: 1, title: Minority, protocol: paxos, nodes: 5, seed: 
   { at: 2 s, type: propose, node: n1, value: red, slot: 1 },
   { at: 20 s, type: propose, node: n3, value: blue, slot: 1 },
   { at: 30 s, type: partition, groups: [[n1, n2, n3, n4, n5]] } ] }`;
-const ACTS = ['All five together', 'n1 n2 | n3 n4 n5', 'Healed'];
+const ACTS = ['All five together', 'n1 and n2 cut off', 'Healed'];
 
 async function played(scenario: string, seconds: number) {
   const on = await scene();
@@ -64,55 +66,98 @@ describe('Results', () => {
       const file = join(on.bridge.folder, 'test.yaml');
       writeFileSync(file, scenario);
       const { periods } = JSON.parse((await inProcess('run', file)).output.trim().split('\n').at(-1)!);
-      const time = ({ latency, answered, aborts }, figure: string) =>
-        aborts > 0 && answered === 0 ? 'no commit' : latency ? estimateText(latency[figure]) : '–';
+      const time = ({ latency, answered, aborts }) =>
+        aborts > 0 && answered === 0 ? 'no commit' : latency ? estimateText(latency.median) : '–';
       expect(periods).toHaveLength(4);
-      expect(texts('.act')).toEqual(periods.map(({ act }) => act));
+      expect(texts('.act')).toEqual(periods.map(({ title }) => title));
+      const isIdle = ({ quorum, longestWait }) => !quorum && longestWait === null;
+      const own = periods.flatMap(({ islands }) =>
+        islands.filter(isIdle).length > 1 ? islands.filter((row) => !isIdle(row)) : islands,
+      );
       expect(
-        rows().map((row) => [
-          ...[row.Asked, row.Answered, row.Waiting, row.Failed ?? '0', row.Ballots ?? row.Elections ?? row.Aborts].map(
-            (cell) => parseInt(cell!),
-          ),
-          row['Time to answer'],
-          row.Worst,
-        ]),
-      ).toEqual(
-        periods
-          .flatMap(({ islands }) => islands)
+        rows()
+          .filter(({ Island }) => !Island!.includes('|'))
           .map((row) => [
-            row.asked,
-            row.answered,
-            row.waiting,
-            row.failed,
-            row.ballots ?? row.aborts,
-            time(row, 'median'),
-            time(row, 'worst'),
+            ...[
+              row.Chosen ?? row.Committed,
+              row.Answered,
+              row.Waiting,
+              row.Failed ?? '0',
+              row.Ballots ?? row.Elections ?? row.Aborts,
+            ].map((cell) => parseInt(cell!)),
+            row['Time to answer'],
+            row['Longest wait'],
           ]),
+      ).toEqual(
+        own.map((row) => [
+          row.decisions,
+          ...['answered', 'waiting', 'failed'].map((key) => row[key] + row.earlier[key]),
+          row.ballots ?? row.aborts,
+          time(row),
+          row.longestWait ? latencyText(row.longestWait) : '–',
+        ]),
       );
     });
 
-  it('counts the minority’s waiting request, copies the table, and goes to a clicked period', async () => {
+  it('counts the minority’s waiting request, and copies the table and its numbers', async () => {
     const on = await played(MINORITY, 40);
     show(ResultsPanel, { shown: true });
     await settled();
     expect(rows().slice(1, 3)).toMatchObject([
-      { Island: 'n3 n4 n5', Asked: '1', Answered: '1', 'Time to answer': '2 s' },
-      { Island: 'n1 n2', Asked: '1', Waiting: '1', 'Time to answer': 'over 28 s' },
+      { Island: 'n3 n4 n5', Chosen: '1', Answered: '1', 'Time to answer': '2 s', 'Longest wait': '2 s' },
+      { Island: 'n1 n2', Chosen: '0', Waiting: '1', 'Time to answer': 'over 28 s', 'Longest wait': '28 s' },
     ]);
-    for (const [title, part] of [
-      ['spreadsheet', '1\t30\tn1 n2 | n3 n4 n5\tn1 n2\t'],
-      ['report', '| n1 n2 | 1 | 0 | 1 | over 28 s |'],
-    ]) {
+    const copied = async (title: string) => {
       await findableEntries()
-        .find((entry) => entry.title.includes(title!))!
+        .find((entry) => entry.title === title)!
         .perform();
-      expect(on.bridge.copied).toEqual({ text: expect.stringContaining(part!) });
+      return on.bridge.copied;
+    };
+    expect(await copied('Copy for a spreadsheet')).toEqual({
+      text: expect.stringContaining('1\t30\tn1 n2 | n3 n4 n5\tn1 n2\t'),
+    });
+    const { text, html } = await copied('Copy the table');
+    const pasted = new DOMParser().parseFromString(html, 'text/html');
+    const caption = 'Single-decree Paxos, 5 nodes, seed 7, until 0:40.0. Initial network: latency 500 ms.';
+    expect(texts('p', pasted)).toEqual([caption]);
+    expect(texts('td', pasted.querySelectorAll('tr')[3]).slice(2, 8)).toEqual([
+      'n1 n2',
+      '0',
+      '0',
+      '1',
+      'over 28 s',
+      '28 s',
+    ]);
+    expect(text).toContain(`${caption}\n\n| From |`);
+  });
+
+  it('goes to the end of a clicked period, also from within it', async () => {
+    const on = await played(MINORITY, 40);
+    show(ResultsPanel, { shown: true });
+    await settled();
+    const click = async (title: string) => (one('.act', title).click(), flushThrottled());
+    await click('Healed');
+    expect(on.run.past).toBeNull();
+    for (const from of [40, 10]) {
+      await on.timeline.seekTime(from * SECOND);
+      await flushThrottled();
+      await click(ACTS[1]!);
+      expect(on.timeline.position).toBe(usePeriods().all[2]!.seq);
+      expect(texts('.act')).toEqual(ACTS.slice(0, 2));
+      expect(rows()[1]).toMatchObject({ Answered: '1' });
     }
-    one('td', 'n1 n2').click();
+  });
+
+  it('saves the charts as a captioned picture', async () => {
+    const on = await played(MINORITY, 40);
+    show(OverTime);
     await flushThrottled();
-    expect(on.run.world!.groups).toHaveLength(2);
-    expect(texts('.act')).toEqual(ACTS.slice(0, 2));
-    expect(rows()[1]).toMatchObject({ Answered: '1' });
+    await findableEntries()
+      .find(({ title }) => title === 'Save picture of the charts (SVG)…')!
+      .perform();
+    const { data } = on.bridge.requests.find(({ channel }) => channel === 'picture:save')!.argument;
+    const words = texts('text', new DOMParser().parseFromString(data, 'image/svg+xml')).join('\n');
+    for (const part of ['Decisions', ACTS[1], 'Single-decree Paxos, 5 nodes, seed 7']) expect(words).toContain(part);
   });
 
   it('follows a branch and an undo', async () => {

@@ -189,6 +189,13 @@ export const service: RuleTable = {
       test: ['unit/cluster/results/account.test.ts', 'a request is answered only by the node that was asked'],
     },
   ],
+  'src/cluster/results/latencies.ts': [
+    {
+      rule: 'a bound is the quantile of the times so far',
+      edit: ['this.bound(share, waiting)', 'this.bound(1, waiting)'],
+      test: ['unit/cluster/results/period-table.test.ts', 'a median is bounded by the median of the waits'],
+    },
+  ],
   'src/cluster/results/requests.ts': [
     {
       rule: 'to begin a transaction is no answer',

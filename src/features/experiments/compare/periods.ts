@@ -1,6 +1,8 @@
+import { NO_FIGURE } from '#cluster/results/period-fields.ts';
 import { momentTexts, periodColumns, periodLines } from '#cluster/results/period-table.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { protocolOf } from '#protocols/kits.ts';
+import { groupBy } from '#util/group-by.ts';
 import type { TitledHeader } from './fairness.ts';
 
 /** Merges the clusters' tables of periods by time, so that the results of one fault stand together. */
@@ -9,7 +11,11 @@ export function mergedPeriods(clusters: readonly TitledHeader[], periods: readon
     const protocol = protocolOf(header);
     return { title, protocol, columns: periodColumns(periods.flat(), protocol), own: periods[i] ?? [] };
   });
-  const heads = [...new Map(tables.flatMap(({ columns }) => columns.map((one) => [one.title, one] as const))).values()];
+  const every = tables.flatMap(({ columns }) => columns).sort((a, b) => a.place - b.place);
+  const heads = [...groupBy(every, ({ place }) => place).values()].map((same) => ({
+    ...same[0]!,
+    title: [...new Set(same.map(({ title }) => title))].join(' / '),
+  }));
   const all = tables
     .flatMap((table) => table.own.map((period) => ({ ...table, period })))
     .sort((a, b) => a.period.from - b.period.from);
@@ -21,7 +27,7 @@ export function mergedPeriods(clusters: readonly TitledHeader[], periods: readon
     periodLines(period, moments[i]!, columns, protocol).map((line) => ({
       ...line,
       cluster: title,
-      cells: heads.map((head) => line.cells[columns.findIndex((one) => one.title === head.title)] ?? '–'),
+      cells: heads.map((head) => line.cells[columns.findIndex((one) => one.place === head.place)] ?? NO_FIGURE),
     })),
   );
   return { columns: heads, groups };

@@ -32,7 +32,11 @@ export function ranked<Run extends RunValue>(
   const firstOpen = known.findIndex(({ open }) => open);
   const unknown: Figure = { value: valued.at(-1)!.value!, open: true, unknown: true };
   return [
-    ...known.map((run, rank) => ({ run, figure: { value: run.value!, open: firstOpen >= 0 && firstOpen <= rank } })),
+    ...known.map((run, rank) => {
+      const open = firstOpen >= 0 && firstOpen <= rank;
+      // A failed run may yet be answered before this one, so a bound counts it at its own place.
+      return { run, figure: { value: (open ? valued[rank]! : run).value!, open } };
+    }),
     ...runs.filter((run) => !keepsValue(run)).map((run) => ({ run, figure: unknown })),
   ];
 }

@@ -1,8 +1,10 @@
 /** Lays out the table of periods for a terminal. */
-import { estimateText } from '#cluster/results/latencies.ts';
+import { longestWait } from '#cluster/results/period-fields.ts';
 import { momentTexts, periodColumns, periodLines, type PeriodLine } from '#cluster/results/period-table.ts';
-import type { Period } from '#cluster/results/period.ts';
+import type { IslandRow, Period } from '#cluster/results/period.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { latencyText } from '#util/format.ts';
 import { columnsOf } from '#util/graphemes.ts';
 import { COLUMNS_MAX, padEnd, wrap } from './wrap.ts';
 
@@ -23,26 +25,30 @@ export function resultsLines(periods: readonly Period[], protocol: AnyProtocol, 
   const folded = periods.filter((_, index) => !isShown(index));
   const widthOf = (title: string, text: (line: PeriodLine) => string): number =>
     Math.max(title.length, ...lines.map((line) => columnsOf(text(line))));
-  const widths = columns.map(({ title }, index) => widthOf(title, ({ cells }) => cells[index]!));
-  const figures = (cells: readonly string[]): string =>
-    cells.map((cell, index) => GAP + cell.padStart(widths[index]!)).join('');
+  const widths = columns
+    .filter(({ isWords }) => !isWords)
+    .map(({ title }, index) => widthOf(title, ({ cells }) => cells[index]!.text));
+  const figures = (texts: readonly string[]): string =>
+    widths.map((width, index) => GAP + texts[index]!.padStart(width)).join('');
   const titles = figures(columns.map(({ title }) => title));
   const indent = widthOf('From', ({ from }) => from) + GAP.length;
-  const left = Math.min(indent + widthOf('Island', islandOf), COLUMNS_MAX - titles.length);
+  const left = Math.min(indent + widthOf('Island', ({ island }) => island), COLUMNS_MAX - titles.length);
   const blank = ' '.repeat(indent);
 
   function linesOf(line: PeriodLine): string[] {
-    const { isFirst, from, period, cells, note } = line;
+    const { isFirst, from, period, island } = line;
+    const cells = line.cells.map(({ text }) => text);
+    const note = [...cells.slice(widths.length), line.note].filter(Boolean).join('; ');
     const hasHeading = withActs && isFirst && period.kind !== 'start';
-    const start = (isFirst && !hasHeading ? from : '').padEnd(indent) + islandOf(line);
+    const start = (isFirst && !hasHeading ? from : '').padEnd(indent) + island;
     const fits = columnsOf(start) <= left;
     const row = padEnd(fits ? start : '', left) + figures(cells);
     const noted = (row + GAP + note).trimEnd();
     return [
       ...(isFirst && folded.length > 0 && period === periods.at(-ENDS_KEPT)
-        ? wrap('…'.padEnd(indent) + foldText(folded), indent)
+        ? wrap('…'.padEnd(indent) + foldText(folded, protocol), indent)
         : []),
-      ...(hasHeading ? wrap(`${from.padEnd(indent)}${period.act}:`, indent) : []),
+      ...(hasHeading ? wrap(`${from.padEnd(indent)}${period.title}:`, indent) : []),
       ...(fits ? [] : wrap(start, indent)),
       ...(columnsOf(noted) <= COLUMNS_MAX ? [noted] : [row, ...wrap(`${blank}${GAP}(${note})`, indent + 3)]),
     ];
@@ -51,16 +57,14 @@ export function resultsLines(periods: readonly Period[], protocol: AnyProtocol, 
   return [padEnd(`${'From'.padEnd(indent)}Island`, left) + titles, ...lines.flatMap(linesOf)];
 }
 
-function islandOf({ period, island }: PeriodLine): string {
-  return period.islands.length === 1 ? 'all' : island;
-}
-
-function foldText(periods: readonly Period[]): string {
+function foldText(periods: readonly Period[], protocol: AnyProtocol): string {
   const rows = periods.flatMap(({ islands }) => islands);
-  const sums = (['asked', 'answered', 'waiting', 'failed'] as const).map(
-    (key) => `${rows.reduce((sum, row) => sum + row[key], 0)} ${key}`,
-  );
-  const [worst] = rows.flatMap(({ latency }) => latency?.worst ?? []).sort((a, b) => b.us - a.us);
-  if (worst !== undefined) sums.push(`worst ${estimateText(worst)}`);
+  const sum = (of: (row: IslandRow) => number): number => rows.reduce((total, row) => total + of(row), 0);
+  const longest = rows.reduce((most, row) => Math.max(most, longestWait(row) ?? 0), 0);
+  const sums = [
+    `${sum(({ chosen }) => chosen.count)} ${faceOf(protocol).words.chosen}`,
+    ...(['answered', 'failed'] as const).map((key) => `${sum((row) => row[key] + row.earlier[key])} ${key}`),
+    ...(longest > 0 ? [`longest wait ${latencyText(longest)}`] : []),
+  ];
   return `${periods.length} more periods: ${sums.join(', ')}; --json has them all`;
 }

@@ -3,11 +3,18 @@ import type { Reel } from './film.ts';
 import player from './player.js?raw';
 import style from './style.css?raw';
 
+export interface HandoutBranch extends Reel {
+  /** Its table of periods, as HTML. */
+  readonly results: string;
+}
+
 /** @param branches the current branch first */
-export function handoutPage(name: string, branches: readonly Reel[]): string {
+export function handoutPage(name: string, branches: readonly HandoutBranch[]): string {
   const title = escaped(name);
+  const tables = branches.map((one) => (branches.length > 1 ? `<h2>${escaped(one.name)}</h2>` : '') + one.results);
+  const reels = branches.map(({ results: _, ...reel }) => reel);
   // Without `<`, no text can close the script element.
-  const data = JSON.stringify(branches).replaceAll('<', String.raw`\u003c`);
+  const data = JSON.stringify(reels).replaceAll('<', String.raw`\u003c`);
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -23,6 +30,7 @@ export function handoutPage(name: string, branches: readonly Reel[]): string {
 <section><svg id="stage" role="img" aria-label="The cluster"></svg><p id="now" role="status"></p></section>
 <aside><div id="note" role="status"><p></p><div></div></div><ol id="lines" aria-label="What happened"></ol></aside>
 </main>
+<details id="results"><summary>Results</summary><div tabindex="0" role="region" aria-label="Results">${tables.join('')}</div></details>
 <footer>
 <button id="previous" type="button" aria-label="Previous step" title="Previous step (←)" hidden>←</button>
 <button id="play" type="button">Play</button>

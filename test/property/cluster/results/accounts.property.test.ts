@@ -7,6 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenario } from '#entry/library/run-scenario.ts';
 import { periodsJson } from '#cluster/results/period-json.ts';
 import { periodStory } from '#cluster/results/period-story.ts';
+import { periodColumns, periodLines } from '#cluster/results/period-table.ts';
 import { measureRun } from '#features/experiments/compare/run/repeat.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
@@ -104,10 +105,17 @@ function expectRecount(cluster) {
         .sort((a, b) => a[0] - b[0]),
     ).toEqual(islandsAfter(servers, past));
     for (const row of islands) {
-      const { ballots, won, latency, ...counts } = rowOf(facts, [...row.nodes, ...row.clients], seq, end, to);
+      const { ballots, won, latency, longestWait, ...counts } = rowOf(
+        facts,
+        [...row.nodes, ...row.clients],
+        seq,
+        end,
+        to,
+      );
+      const isByHand = past.findLast(({ type }) => type === 'byHand')?.on;
       expect(row).toMatchObject({
         ...counts,
-        latency: past.findLast(({ type }) => type === 'byHand')?.on ? null : latency,
+        ...(isByHand ? { latency: null, longestWait: null } : { latency, longestWait }),
       });
       expect(row.won ?? 0).toBe(won);
       // A mutant may lower its ballot.
@@ -190,6 +198,31 @@ function expectTrueStory(protocol, periods, events) {
   }
 }
 
+/** The table counts each request in every period in which it ended or waited, whenever it was made. */
+function expectFeltColumns(protocol, periods, events) {
+  const requests = requestsIn(protocol.name, events);
+  const columns = periodColumns(periods, protocol);
+  for (const [index, period] of periods.entries()) {
+    const [first, end] = [period.seq, periods[index + 1]?.seq ?? events.length];
+    // A crash fails its node's requests in the period that it ends only if they were made in that period.
+    const endOf = ({ ask, end: last }) =>
+      last === undefined ? Infinity : last.seq - Number(last.seq === periods.find(({ seq }) => seq > ask.seq)?.seq) / 2;
+    for (const { island, cells } of periodLines(period, '', columns, protocol)) {
+      const isHere = ({ ask: { node } }) =>
+        island === 'all' || island.split(' ').includes(node < 16 ? `n${node}` : `c${node - 15}`);
+      const here = requests.filter((one) => isHere(one) && one.ask.seq < end && endOf(one) >= first);
+      const over = here.filter((one) => endOf(one) < end);
+      const answered = over.filter(({ fate }) => fate === 'won' || fate === 'lost').length;
+      const shown = (name) => Number(cells[columns.findIndex(({ title }) => title === name)]?.text ?? 0);
+      expect(['Answered', 'Waiting', 'Failed'].map(shown)).toEqual([
+        answered,
+        here.length - over.length,
+        over.length - answered,
+      ]);
+    }
+  }
+}
+
 function expectDiscards(protocol: string, events, periods) {
   const discards = discardsIn(protocol, events);
   for (const [index, { seq: first, islands }] of periods.entries()) {
@@ -236,15 +269,18 @@ async function expectLaw(protocol, seed: number) {
   finish(replayer.load(cluster.run(), end, 2, null));
   expect(replayer.periods(end, 0)).toEqual(shown);
   expectTrueStory(protocol, shown, events);
+  expectFeltColumns(protocol, shown, events);
 
   expect(await runScenario(scenario)).toMatchObject({ periods: summary.periods, service: summary.service });
   // Comparisons and sweeps measure each of their runs with this function.
   expect(measureRun(run, seed, run.until).service).toEqual(summary.service);
   const { text } = await exported({ run: cluster.run(), end, tree: { branches: [] } }, { format: 'results-csv' });
   expect(parse(text, { columns: true, cast: true })).toMatchObject(
-    summary.periods.flatMap(({ act, islands }) =>
-      islands.map(({ asked, answered, waiting, failed, ballots, latency }) => ({
+    summary.periods.flatMap(({ act, title, islands }) =>
+      islands.map(({ asked, answered, waiting, failed, ballots, latency, longestWait }) => ({
         act,
+        title,
+        longest_wait_s: longestWait === null ? '' : longestWait / 1e6,
         asked,
         answered,
         waiting,

@@ -1,6 +1,7 @@
 /**
  * The law Patience. If all requests are made at one moment and none fails, running the same seeds for longer
- * contradicts no stated time to answer, and moves no star for it to another cluster.
+ * contradicts no stated time to answer, and moves no star for it to another cluster. Whenever requests are made, the
+ * median that they turn out to have is not below one that was stated as *over*.
  */
 import { expect, test } from 'vitest';
 import type { Estimate } from '#cluster/results/latencies.ts';
@@ -13,8 +14,11 @@ import { summariseRepeats } from '#features/experiments/compare/summary.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
 import { SweepResults } from '#features/experiments/sweep/results.ts';
 import { protocols } from '#protocols/kits.ts';
+import { requestsIn } from '#test/property/cluster/results/accounts/recount.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { SLOW } from '#test/support/tiers.ts';
+import { reportedJson } from '#test/support/reported.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 
 const ASKED_MS = 10_000;
@@ -147,3 +151,73 @@ for (const protocol of protocols)
     const kinds = ['run', 'row', 'comparison', 'sweep'].flatMap((kind) => [`${kind} bound`, `${kind} figure`]);
     expect(seen).toEqual(new Set([...kinds, 'star']));
   });
+
+/** A minority is asked at random times, by proposers or clients of its own, and answers after the heal at 60 s. */
+function staggeredScenario({ name, clients }, seed: number): string {
+  const random = createRandom(seed);
+  const asks = Array.from({ length: nextInteger(random, 2, 4) }, (_, i) => ({
+    at: `${nextInteger(random, 11_000, 59_000)} ms`,
+    ...(clients > 0
+      ? { type: 'request', node: `c${i + 1}`, request: { type: 'operate', operation: `put x = v${i}` } }
+      : { type: 'propose', node: name === 'twophase' ? 1 : nextInteger(random, 1, 2), value: `v${i}`, slot: i + 1 }),
+  }));
+  const askers = clients > 0 ? ['c1', 'c2', 'c3', 'c4'] : [];
+  // A lost vote would abort a transaction, so there the fault is a delay.
+  const [fault, repair] =
+    name === 'twophase'
+      ? ['55 s', '100 ms'].map((latency) => ({ type: 'link', from: 3, settings: { latency } }))
+      : [
+          [
+            [1, 2, ...askers],
+            [3, 4, 5],
+          ],
+          [[1, 2, 3, 4, 5, ...askers]],
+        ].map((groups) => ({ type: 'partition', groups }));
+  return JSON.stringify({
+    synod: 1,
+    title: 'Patience',
+    protocol: name,
+    seed,
+    nodes: 5,
+    ...(clients > 0 && { clients: 4, config: { load: { sessions: 0 } } }),
+    ...(name === 'twophase' && { config: { patience: '60 s' } }),
+    commands: [{ at: '10 s', ...fault }, ...asks, { at: '60 s', ...repair }],
+    until: '120 s',
+  });
+}
+
+for (const protocol of protocols)
+  test(
+    `in ${protocol.name}, a bound holds for requests made at different times`,
+    slowUnless(protocol.name === 'paxos'),
+    () => {
+      let belowLongest = 0;
+      for (let seed = 1; seed <= breadth(2, 40); seed++) {
+        const text = staggeredScenario(protocol, seed);
+        const run = runOf(text);
+        const requests = requestsIn(protocol.name, reportedJson(played(run)).events);
+        expect(
+          requests.filter(({ fate }) => fate !== 'won'),
+          text,
+        ).toEqual([]);
+        const cluster = new ComparedCluster({ title: '', header: run.header, expected: null });
+        for (let until = 15e6; until <= 70e6; until += 5e6) {
+          cluster.runUntil(until);
+          const { service, median, p99 } = cluster.measured();
+          const rows = cluster.measures.periods(until)[1]!.islands.flatMap(({ latency }) => latency ?? []);
+          const times = requests
+            .flatMap(({ ask, end }) => (ask.at <= until ? end.at - ask.at : []))
+            .sort((a, b) => a - b);
+          for (const [share, stated] of [
+            [0.5, [median, latencyIn(service, 'median'), ...rows.map((row) => row.median)]],
+            [0.99, [p99]],
+            [1, [latencyIn(service, 'max'), ...rows.map((row) => row.worst)]],
+          ] as const)
+            for (const { us } of stated.filter((one) => one?.open))
+              expect(times[Math.ceil(share * times.length) - 1], text).toBeGreaterThanOrEqual(us);
+          if (median?.open && median.us < p99!.us) belowLongest++;
+        }
+      }
+      expect(belowLongest).toBeGreaterThan(0);
+    },
+  );

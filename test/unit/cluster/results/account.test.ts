@@ -168,7 +168,7 @@ it('the estimate equals the product-limit estimate, also with ties', () => {
     }));
     const latencies = new Latencies();
     for (const { us, open } of times) latencies[open ? 'addBound' : 'add'](us);
-    for (const share of [0.5, 1]) expect(latencies.estimate(share)).toEqual(survivalQuantile(times, share));
+    for (const share of [0.25, 0.5, 0.99, 1]) expect(latencies.estimate(share)).toEqual(survivalQuantile(times, share));
   }
 });
 

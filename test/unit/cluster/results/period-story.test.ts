@@ -116,7 +116,7 @@ it.each([
 ])('the campaigns of %s are put down to self-nomination: %s', (name, isTold) => {
   const { story, columns } = told(name, 'nodes: 5\nuntil: 10 s');
   expect(story.includes('5 campaigns began, since every server that looks for a leader nominates itself')).toBe(isTold);
-  expect(columns.at(-1)!.meaning.includes('nominates itself')).toBe(isTold);
+  expect(columns.find(({ title }) => title === 'Elections')!.meaning.includes('nominates itself')).toBe(isTold);
 });
 
 describe('an answer that took long', () => {
@@ -146,10 +146,10 @@ until: 9 s`,
   });
 
   it.each([
-    ['490 ms', true],
-    ['20 ms', false],
-  ])('a read over a link of %s gets a note in the table: %s', (latency, isNoted) => {
-    expect(run('get x', latency).table.includes('a read took')).toBe(isNoted);
+    ['490 ms', '500 ms'],
+    ['20 ms', '30 ms'],
+  ])('a read over a link of %s is the table’s longest wait: %s', (latency, wait) => {
+    expect(run('get x', latency).table).toContain(`| 20 ms | ${wait} |`);
   });
 });
 

@@ -26,9 +26,11 @@ it('only writes have a latency', () => {
 it('a write that still waits counts as longer than it has waited', () => {
   const waiting = [400, 500].map((at) => operation(at, END)[0]!);
   const service = serviceIn(operation(0, 10), waiting);
-  expect(service.latency).toEqual({ samples: 1, median: 600, p99: null, max: 600, bounds: ['median', 'max'] });
-  expect(serviceFacts(service, 0)[2]!.text).toContain('median over 600 µs, slowest over 600 µs');
-  expect(serviceIn(operation(END, END)[0]!).latency).toBeNull();
+  expect(service.latency).toEqual({ samples: 1, median: 500, p99: null, max: 600, bounds: ['median', 'max'] });
+  expect(serviceFacts(service, 0)[2]!.text).toContain('median over 500 µs, slowest over 600 µs');
+  const fresh = () => operation(END, END)[0]!;
+  expect(serviceIn(fresh()).latency).toBeNull();
+  expect(serviceIn(waiting, fresh(), fresh()).latency).toMatchObject({ median: 0, max: 600 });
 });
 
 it('a write that was given up has a bound, and a refused or aborted one has no time', () => {

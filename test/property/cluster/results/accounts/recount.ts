@@ -86,7 +86,10 @@ export function rowOf({ requests, campaigns, events }, nodes, first, end, to) {
   });
   const times = asked.filter((one) => !one.isRead && fateOf(one) !== 'refused').map(timeOf);
   const late = earlier.map(timeOf).filter(({ open }) => !open);
+  const from = first === 0 ? 0 : events[first].at;
+  const waits = [...earlier, ...asked].map((one) => timeOf(one).us - Math.max(0, from - one.ask.at));
   return {
+    longestWait: waits.length === 0 ? null : Math.max(...waits),
     asked: asked.length,
     ...counts(asked),
     latency: times.length === 0 ? null : { median: survivalQuantile(times, 0.5), worst: survivalQuantile(times, 1) },

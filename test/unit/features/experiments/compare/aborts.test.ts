@@ -95,7 +95,7 @@ test('the merged table of periods is in order of time, and keeps each protocol�
     runs.map(({ measures }) => measures.periods(40 * S)),
   );
   const at = ['Answered', 'Ballots', 'Aborts'].map((name) => columns.findIndex(({ title }) => title === name));
-  expect(groups.flat().map(({ from, cells }) => [from, ...at.map((i) => cells[i])].join(' '))).toEqual([
+  expect(groups.flat().map(({ from, cells }) => [from, ...at.map((i) => cells[i].text)].join(' '))).toEqual([
     '0:00.0 1 1 –',
     '0:00.0 1 – 0',
     '0:08.0 2 2 –',

@@ -102,7 +102,8 @@ test('old results keep their figures, but seeds without a value cost the star', 
 });
 
 test.each([
-  ['latency', ['3 s', '4 s', 'over 9.99 s', 'no answer', 'no answer']],
+  // The run that has waited 1 s may yet be answered, and then 4 s is the third.
+  ['latency', ['3 s', '4 s', 'over 4 s', 'no answer', 'no answer']],
   ['failover', ['over 1 s', 'over 3 s', 'over 4 s', 'over 9.99 s']],
 ])('unanswered runs rank last only where an answer is needed: %s', (id, texts) => {
   const runs = [

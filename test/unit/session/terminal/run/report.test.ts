@@ -58,7 +58,7 @@ test('the text report has a line per event and a summary', async () => {
   const left = '"crash" at 0.6 s was skipped: n2 is down already. The run continues.';
   expect(lines).toContain(`! A command of the scenario could not be carried out: ${left}`);
   expect(lines.splice(-5).join('\n')).toMatch(
-    /^\nFrom +Island +Asked.*\n0:00.0 +all +1 +1 +0.*\n0:00.5 +n2 crashed:\n/,
+    /^\nFrom +Island +Chosen.*\n0:00.0 +all +1 +1 +0.*\n0:00.5 +n2 crashed:\n/,
   );
   expect(lines.at(-9)).toMatch(/^Ended at 00:01\.000 of virtual time, after \d+ events$/);
   expect(lines.at(-8)).toMatch(

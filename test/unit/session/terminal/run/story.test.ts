@@ -76,7 +76,7 @@ until: 30 s`),
   expect(text).toContain('n2 and n3 were still blocked after 10 s, waiting for the outcome of red.');
   expect(text).toContain('n2 and n3 timed out and were blocked for 12.1 s, waiting for the outcome of red.');
   expect(text).toContain('n1 down; n2 and n3 blocked');
-  expect(text).toMatch(/0:20 all 2 0 1 1 no commit no commit 1/);
+  expect(text).toMatch(/0:20 all 0 0 1 1 no commit [\d.]+ s 1/);
   // Red's request was lost in the crash, and its transaction was aborted later.
   expect(text).toContain('operations: 0 answered, 1 waiting, 2 failed service aborts: 2 transactions');
 });
@@ -118,7 +118,7 @@ it.each([
     'a read that took longer than any write',
     'protocol: raft\nnodes: 3\nclients: 1\nconfig: { load: { sessions: 0 } }\nnetwork: { latency: 1 s }',
     '{ at: 20 s, type: request, node: c1, request: { type: operate, operation: get x, server: leader } }',
-    /a read took 4 s/,
+    /all 1 1 0 – 4 s/,
   ],
   [
     'a request of the client that a crash loses',
@@ -130,7 +130,7 @@ it.each([
     'a row in which most requests are refused, without a time that looks fast',
     'protocol: paxos\nnodes: 3',
     ['a', 'b', 'c'].map((value) => `{ at: 29 s, type: propose, node: n1, value: ${value}, slot: 1 }`).join(),
-    /all 3 0 1 2 no answer no answer/,
+    /all 0 0 1 2 no answer 1 s/,
   ],
   [
     'a proposal that is refused',
@@ -168,11 +168,11 @@ it.each([
   expect(printedParts({ only: null, json: false, ...options }, run, { isTTY })).toEqual([part]);
 });
 
-it('a Markdown reader finds the split in one cell, and a range keeps the periods that reach into it', async () => {
+it('a Markdown reader finds the cells, and a range keeps the periods that reach into it', async () => {
   const source = { run: split.run(), end: { at: split.now, seq: split.scheduler.log.seq }, tree: { branches: [] } };
   const { text } = await exported(source, { format: 'results-markdown', stretch: { from: 10e6, until: 39e6 } });
-  expect(marked.lexer(text)[0].rows.map((row) => row.slice(1, 4).map((cell) => cell.text))).toEqual([
-    ['n1 n2 | n3 n4 n5', 'n3 n4 n5', '4'],
-    ['', 'n1 n2', '2'],
+  expect(marked.lexer(text)[0].rows.map((row) => row.slice(1, 6).map((cell) => cell.text))).toEqual([
+    ['n1 and n2 cut off', 'n3 n4 n5', '4', '4', '0'],
+    ['', 'n1 n2', '0', '0', '2'],
   ]);
 });
