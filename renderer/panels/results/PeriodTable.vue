@@ -82,7 +82,7 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
             class="figure"
             :class="[toneOf(tone), { barred: figures[at]?.fullBar }]"
             :data-title="figures[at]?.title"
-            :style="bar && { '--bar': bar }"
+            :style="{ '--bar': bar }"
           >
             {{ text }}
           </td>

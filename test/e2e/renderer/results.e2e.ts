@@ -24,6 +24,37 @@ test('Results shows the failover after a crash of the leader @slow', async ({ pe
   await expectAccessible(person, 'the results');
 });
 
+test('the table pastes as a table, and the charts as a picture @slow @page', async ({ person }) => {
+  const { app, page } = person;
+  /** Returns what another program would be offered: each text by its type, and the size of each file. */
+  async function pasted(): Promise<Record<string, string | number>> {
+    await page.evaluate(() => {
+      const field = document.body.appendChild(document.createElement('textarea'));
+      field.id = 'pasted';
+      field.addEventListener('paste', (event) => {
+        const data = event.clipboardData!;
+        const texts = data.types.map((type) => [type, data.getData(type)]);
+        const files = [...data.files].map(({ type, size }) => [type, size]);
+        field.dataset.parts = JSON.stringify(Object.fromEntries([...texts, ...files]));
+      });
+      field.focus();
+    });
+    await page.keyboard.press('ControlOrMeta+v');
+    return page.locator('#pasted').evaluate((field) => (field.remove(), JSON.parse(field.dataset.parts ?? '{}')));
+  }
+  await person.begin({ protocol: 'raft', seed: 1 });
+  await person.show('Results');
+  await app.advance(20);
+  await app.pick('Copy the results', 'Copy the table');
+  await expect.poll(pasted).toMatchObject({
+    'text/html': expect.stringMatching(/Raft, 5 nodes, seed 1.*<table.*Longest wait/s),
+    'text/plain': expect.stringMatching(/^Raft, 5 nodes, seed 1.*\| Longest wait \|/s),
+  });
+  await page.getByRole('button', { name: 'Over time' }).click();
+  await app.pick('Copy the charts', 'Copy picture');
+  await expect.poll(async () => (await pasted())['image/png'] ?? 0).toBeGreaterThan(10_000);
+});
+
 test('each compared cluster loses its own leader @long', async ({ person }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });
