@@ -28,7 +28,11 @@ const memoOf = (index: number) => [...props.sourcesOf(index), String(props.colum
 
 <template>
   <div class="scroller">
-    <table aria-label="Results by period and island" :style="{ '--full-bar': fullBar }">
+    <table
+      aria-label="Results by period and island"
+      :class="{ dense: figures.length > 6 }"
+      :style="{ '--full-bar': fullBar }"
+    >
       <caption v-if="$slots.default || isTouch">
         <details v-if="isTouch" class="small-print">
           <summary>What the figures mean</summary>
@@ -160,7 +164,7 @@ tbody {
 .nodes {
   display: block;
   width: max-content;
-  max-width: 19cqw;
+  max-width: 14cqw;
   padding: 0;
   font: inherit;
   text-align: left;
@@ -184,7 +188,7 @@ tbody {
 
 .remark {
   width: 100%;
-  min-width: 11em;
+  min-width: 9em;
   padding-left: var(--space-4);
 }
 
@@ -208,6 +212,14 @@ tbody {
 
 .barred.warn-text::after {
   background: currentcolor;
+}
+
+.dense {
+  font-size: var(--size-s);
+}
+
+.dense :is(th, td):not(.barred, .remark) {
+  padding-inline: 4px;
 }
 
 @container (max-width: 920px) {

@@ -6,6 +6,7 @@ import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.t
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
+import { causeBrief } from './cause/cause-text.ts';
 import { estimateText } from './latencies.ts';
 import { SELF_NOMINATION } from './period-story.ts';
 import type { IslandRow, Period } from './period.ts';
@@ -185,8 +186,24 @@ export const ROW_FIELDS = {
         fullBar: fullBarOf(rows),
         cell(row, { isByHand }) {
           const us = longestWait(row);
-          return isByHand || !us ? NO_FIGURE : { text: latencyText(us), bar: us };
+          return isByHand || !us
+            ? NO_FIGURE
+            : { text: latencyText(us), bar: us, ...(row.hasStalled && { tone: 'warn' }) };
         },
+      },
+  }),
+  cause: field(({ cause }) => cause, {
+    csv: { cause: (cause) => cause?.kind },
+    column: ({ protocol, rows }) =>
+      rows.some(({ cause }) => cause) && {
+        place: 10,
+        title: 'Why',
+        meaning: 'What held for most of the longest wait, if that was a stall; otherwise why the island cannot decide.',
+        isWords: true,
+        cell: ({ cause, longest }) => ({
+          text: cause === null ? '' : causeBrief(cause, protocol),
+          tone: longest === null ? 'muted' : 'warn',
+        }),
       },
   }),
 };

@@ -1,5 +1,5 @@
 /** The account as a table of words, for *Results*, the terminal and reports. */
-import { nodeList } from '#protocols/kit/face/listing.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { latencyText, momentText } from '#util/format.ts';
@@ -66,6 +66,8 @@ function joined(a: IslandRow, b: IslandRow): IslandRow {
   });
   return {
     ...(Object.fromEntries(sums) as IslandRow),
+    // Where the figures of the causes differ, the note says what both lack.
+    cause: a.cause?.kind === b.cause?.kind && a.cause?.nodes.length === b.cause?.nodes.length ? a.cause : null,
     chosen: { ...a.chosen, count: a.chosen.count + b.chosen.count },
     blocked: { ...a.blocked, nodes: [...a.blocked.nodes, ...b.blocked.nodes] },
   };
@@ -82,21 +84,22 @@ function islandText(row: IslandRow, { islands }: Period): string {
 
 /** Says what no column does. */
 function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyProtocol): string {
-  const { nodes, down, quorum, answered, rejected, earlier, catchUps, blocked } = row;
+  const { nodes, down, quorum, answered, rejected, earlier, catchUps, blocked, cause } = row;
+  const toldDown = cause?.kind === 'unreachable' && cause.state === 'down' ? cause.nodes : [];
   const caughtUp = catchUps.filter(({ learned, own, left }) => left === 0 && learned > own);
   const within = isByHand ? '' : ` in ${latencyText(Math.max(0, ...caughtUp.map(({ us }) => us)))}`;
   const [lost, whole] = [row.lost + earlier.lost, earlier.longest ?? 0];
   return [
     violations.length > 0 && 'a check failed in this period',
-    !quorum && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
-    down.length > 0 && `${nodeList(down)} down`,
-    blocked.nodes.length > 0 && `${nodeList(blocked.nodes)} blocked`,
+    !quorum && cause === null && (nodes.length === 0 ? 'no server' : quorumWords(protocol).none),
+    down.some((node) => !toldDown.includes(node)) && `${shortList(down)} down`,
+    blocked.nodes.length > 0 && `${shortList(blocked.nodes)} blocked`,
     rejected > 0 && answered > 0 && !isByHand && `times omit ${rejected} aborted`,
     row.won > row.campaigns && faceOf(protocol).elections && 'the winning campaign began earlier',
     !isByHand && whole > (longestWait(row) ?? 0) && `one answered after ${latencyText(whole)}`,
     lost > 0 && `${lost} lost to another value`,
-    caughtUp.length > 0 && `${nodeList(caughtUp.map(({ node }) => node))} caught up${within}`,
-    ...row.behind.map(({ node, count }) => `${nodeList([node])} behind by ${count}`),
+    caughtUp.length > 0 && `${shortList(caughtUp.map(({ node }) => node))} caught up${within}`,
+    ...row.behind.map(({ node, count }) => `${shortList([node])} behind by ${count}`),
   ]
     .filter(Boolean)
     .join('; ');

@@ -56,7 +56,9 @@ export function newValuesText(old: Settings, event: RunEvent): string {
 
 /** Lists the latency, the loss and every other fault that is set, for a reader who lacks the earlier settings. */
 export function settingTexts(settings: NetworkSettings): string[] {
-  return faultChanges({ [latency.name]: {}, [loss.name]: {} }, settings).map(({ text }) => text);
+  // No setting has these values, so the latency and the loss are listed even at their defaults.
+  const unset = { [latency.name]: { distribution: '' }, [loss.name]: { probability: -1 } };
+  return faultChanges(unset, settings).map(({ text }) => text);
 }
 
 /** Returns the faults whose settings differ between two networks or links. */

@@ -203,6 +203,15 @@ interface IslandResult {
   readonly blocked: readonly number[];
   /** The most time that one request, of any period and kind, spent waiting within this one; `null` without a request. */
   readonly longestWait: number | null;
+  /**
+   * What held for most of that wait, if it was a stall; otherwise why the island cannot decide. Its `kind`, such as
+   * `no-quorum` or `timeout`, decides which figures it has.
+   */
+  readonly cause: {
+    readonly kind: string;
+    readonly nodes: readonly number[];
+    readonly [figure: string]: unknown;
+  } | null;
 }
 
 interface AnswerCounts {

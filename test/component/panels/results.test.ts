@@ -118,7 +118,7 @@ describe('Results', () => {
     });
     const { text, html } = await copied('Copy the table');
     const pasted = new DOMParser().parseFromString(html, 'text/html');
-    const caption = 'Single-decree Paxos, 5 nodes, seed 7, until 0:40.0. Initial network: latency 500 ms.';
+    const caption = 'Single-decree Paxos, 5 nodes, seed 7, until 0:40.0. Initial network: loss 0 %, latency 500 ms.';
     expect(texts('p', pasted)).toEqual([caption]);
     expect(texts('td', pasted.querySelectorAll('tr')[3]).slice(2, 8)).toEqual([
       'n1 n2',

@@ -54,7 +54,9 @@ export function resultsLines(periods: readonly Period[], protocol: AnyProtocol, 
     ];
   }
 
-  return [padEnd(`${'From'.padEnd(indent)}Island`, left) + titles, ...lines.flatMap(linesOf)];
+  const head = padEnd(`${'From'.padEnd(indent)}Island`, left) + titles;
+  const whole = [head, ...columns.slice(widths.length).map(({ title }) => title)].join(GAP);
+  return [whole.length <= COLUMNS_MAX ? whole : head, ...lines.flatMap(linesOf)];
 }
 
 function foldText(periods: readonly Period[], protocol: AnyProtocol): string {

@@ -277,7 +277,8 @@ async function expectLaw(protocol, seed: number) {
   const { text } = await exported({ run: cluster.run(), end, tree: { branches: [] } }, { format: 'results-csv' });
   expect(parse(text, { columns: true, cast: true })).toMatchObject(
     summary.periods.flatMap(({ act, title, islands }) =>
-      islands.map(({ asked, answered, waiting, failed, ballots, latency, longestWait }) => ({
+      islands.map(({ asked, answered, waiting, failed, ballots, latency, longestWait, cause }) => ({
+        cause: cause?.kind ?? '',
         act,
         title,
         longest_wait_s: longestWait === null ? '' : longestWait / 1e6,

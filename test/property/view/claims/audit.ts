@@ -13,7 +13,7 @@ import { checkLogs } from './logs.ts';
 import { checkNodes } from './nodes.ts';
 import { checkCells, checkChosen } from './panels.ts';
 import { checkOverlooking, reportsInFlight } from './phases.ts';
-import { checkLags, checkOneIsland, checkRecovery } from './recovery.ts';
+import { checkLags, checkLongestWaits, checkOneIsland, checkRecovery } from './recovery.ts';
 import { followPeriods } from '#test/support/follow-periods.ts';
 import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
@@ -61,6 +61,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
     checkStory(scene, story.lines(world, periods, { latest: 20 }));
     checkOneIsland(scene, periods.at(-1)!);
     checkLags(scene, periods.at(-1)!);
+    checkLongestWaits(scene, periods.at(-1)!);
     checkRecovery(scene, periods.at(-1)!);
     checkEndings(scene);
     for (const report of reportsInFlight(scene)) checkStatement(scene, 'packet', report);

@@ -14,6 +14,7 @@ const ALL = [
   ...at('summary', 'chosen', 'knowers', 'packets'),
   ...at('why', 'has reasons', 'undecided', 'reply answer under way', 'down', 'separated', 'waited'),
   ...at('violation', 'learner'),
+  'results: longest wait',
 ];
 const QUORUMS = [
   ...ALL,

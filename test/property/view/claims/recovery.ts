@@ -38,6 +38,22 @@ export function checkLags(scene: AuditScene, period: Period): void {
   }
 }
 
+/** Checks that each longest wait is of a request that its island made, and covers its wait within the period. */
+export function checkLongestWaits(scene: AuditScene, { from, to, islands }: Period): void {
+  for (const { longest, nodes, clients } of islands) {
+    if (longest === null) continue;
+    const { node, at } = longest.request;
+    const happens = (time: number, types: string[]): boolean =>
+      scene.ledger.events.some((one) => one.node === node && one.at === time && types.includes(one.type));
+    const isTrue =
+      [...nodes, ...clients].includes(node) &&
+      happens(at, ['invoke', 'request']) &&
+      longest.from === Math.max(from, at) &&
+      (longest.to === to || happens(longest.to, ['return', 'abandon', 'reply', 'decided', 'crash']));
+    scene.recordClaim('results: longest wait', isTrue, longest);
+  }
+}
+
 /** Checks the headline after a heal against the events. */
 export function checkRecovery(scene: AuditScene, period: Period): void {
   const recovery = recoveryOf(scene.world, period);

@@ -31,7 +31,7 @@ it('a wait counts in every period that it spans, and is told whole where it ends
   expect(unheard.rows).toMatchObject([
     { Island: 'all', Waiting: '1', 'Longest wait': '1.8 s' },
     { Island: 'n1 n3 n4 n5', Waiting: '0', 'Longest wait': '–' },
-    { Island: 'n2', Waiting: '1', 'Time to answer': '–', 'Longest wait': '27.2 s' },
+    { Island: 'n2', Waiting: '1', 'Time to answer': '–', 'Longest wait': '27.2 s', Why: '1 of 5, needs 3', Notes: '' },
     { Island: 'all', Answered: '1', Waiting: '0', Notes: expect.stringContaining('answered after 32.9 s') },
   ]);
   const { at } = unheard.events.find(({ type }) => type === 'reply');
@@ -52,6 +52,7 @@ it('the loss of a leader shows in its own row, although the request was made bef
   expect(longestWait).toBe(earlier.longest - 300_000);
   expect(parseFloat(rows[1]!['Longest wait']!)).toBeGreaterThan(5);
   expect(rows[1]).toMatchObject({ Chosen: '1', Answered: '1', Waiting: '0' });
+  expect(rows.map(({ Why }) => Why !== '')).toEqual([false, true]);
 });
 
 it('a median is bounded by the median of the waits', () => {
@@ -75,8 +76,8 @@ it('islands with neither a quorum nor a request share a row, but keep their own 
     [2, propose(3, 'red')],
   ]);
   expect(rows.slice(1)).toMatchObject([
-    { Island: 'n1 n2 | n5', Waiting: '0' },
-    { Island: 'n3 n4', Waiting: '1' },
+    { Island: 'n1 n2 | n5', Waiting: '0', Why: '', Notes: 'no quorum' },
+    { Island: 'n3 n4', Waiting: '1', Why: '2 of 5, needs 3' },
   ]);
   expect(summary.periods[1].islands).toHaveLength(3);
   expect(marked.lexer(periodsMarkdown(periods, paxos))[0].rows[1][2].text).toBe('n1 n2 | n5');
@@ -102,7 +103,7 @@ it('the CSV columns of 1.3 keep their places, and the manual defines every field
   const head = periodsCsv([], paxos).trim();
   const released =
     'from_s,to_s,act,nodes,down,clients,quorum,asked,answered,lost,waiting,failed,median_s,median_is_bound,worst_s,worst_is_bound,ballots,won,aborts,decisions,earlier_answered,earlier_lost,earlier_failed,earlier_waiting,earlier_longest_s';
-  expect(head).toMatch(new RegExp(`^${released},title,longest_wait_s`));
+  expect(head).toMatch(new RegExp(`^${released},title,longest_wait_s,cause`));
   const manual = readFileSync('docs/reference/results.md', 'utf8');
   const fields = [...Object.keys(unheard.summary.periods[0].islands[0]), ...head.slice(released.length + 1).split(',')];
   expect(fields.filter((name) => !new RegExp(`\`${name}[.\`]`).test(manual))).toEqual([]);
@@ -129,6 +130,10 @@ it('a caption names the protocol, its bug, the seed and the network', () => {
   expect(runCaption({ ...header, mutant: 'vote-not-saved' }, 0)).toBe(
     'Raft with the bug vote-not-saved, 5 nodes, seed 3. Initial network: loss 5 %, latency 1–2 s, TCP.',
   );
+});
+
+it('a caption also names the default network', () => {
+  expect(runCaption(unheard.cluster.scheduler.header, 0)).toContain('Initial network: loss 0 %, latency 400–700 ms.');
 });
 
 it('a handout has the table beside its picture', async () => {
