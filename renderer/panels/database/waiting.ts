@@ -1,6 +1,7 @@
 /** Explains, in terms that a beginner knows, why an operation has no reply yet. */
 import type { World } from '#cluster/world/world.ts';
 import { connected, directionKey } from '#cluster/network/topology.ts';
+import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
@@ -38,11 +39,17 @@ function reasonOf(
 ): Pick<WaitExplanation, 'why' | 'stuck'> {
   const name = nodeList([client]);
   const reached = reachableServers(world, client);
+  // By hand, no time passes, so no timer fires by itself.
+  const timed = (sentence: string): string => (world.byHand ? '' : ` ${sentence}`);
+  const retries = timed('It keeps retrying.');
   if (faceIn(world).isOpaque) {
     const stuck = server !== null && !reached.includes(server);
-    return { stuck, why: stuck ? `${name} cannot reach ${nodeList([server])}. It gives up after its timeout.` : '' };
+    return {
+      stuck,
+      why: stuck ? `${name} cannot reach ${nodeList([server])}.${timed('It gives up after its timeout.')}` : '',
+    };
   }
-  if (reached.length === 0) return { stuck: true, why: `${name} cannot reach a running server. It keeps retrying.` };
+  if (reached.length === 0) return { stuck: true, why: `${name} cannot reach a running server.${retries}` };
   // A pinned request is never sent to another server.
   if (server !== null && isPinned && !reached.includes(server))
     return { stuck: true, why: unreachableServerText(world, client, server) };
@@ -53,15 +60,15 @@ function reasonOf(
     const who = here.length === 0 ? 'no member of the cluster' : `only ${nodeList(here)}`;
     return {
       stuck: true,
-      why: `${name} reaches ${who}: no quorum, so nothing new can be ${faceIn(world).words.chosen} on this side. It keeps retrying.`,
+      why: `${name} reaches ${who}: no quorum, so nothing new can be ${faceIn(world).words.chosen} on this side.${retries}`,
     };
   }
   const leader = leaderOf(world)?.node ?? null;
   if (leader === null || !reached.includes(leader)) {
-    return {
-      stuck: false,
-      why: `No leader among ${nodeList(here)} yet. One of them starts an election after its timeout.`,
-    };
+    const next = world.byHand
+      ? `Start an election with a step such as “${stepText({ type: 'ask-votes', node: here.at(-1)! })}”.`
+      : 'One of them starts an election after its timeout.';
+    return { stuck: false, why: `No leader among ${nodeList(here)} yet. ${next}` };
   }
   const followers = [leader, ...reachableServers(world, leader)].filter((node) => members.includes(node));
   if (!isQuorum(quorums, 2, members, followers)) {

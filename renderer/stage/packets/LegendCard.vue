@@ -123,12 +123,13 @@ const crown = computed(() =>
     </table>
     <LossCount />
     <div v-if="hasCosts && counts !== null" class="costs">
-      <p v-if="cost !== null" class="cost"><b>{{ perValueText(cost) }}</b> messages per {{ slotName }}</p>
+      <p v-if="cost !== null" class="cost"><b>{{ perValueText(cost) }}</b> agreement messages per {{ slotName }}</p>
       <p :data-explain="counts.term && run.face.rank(counts.term.rank).meaning">
         {{ countText(counts.recentlyChosen) }} {{ run.face.words.chosen }} since {{ since }}
       </p>
       <p class="small-text">
         A decision is one {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are included.
+        An experiment leaves those out, and adds the ones under Other.
       </p>
       <RoundTrips
         :phase1="packetsPerValue(counts, 'phase1')"

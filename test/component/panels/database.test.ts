@@ -9,6 +9,7 @@ import type { Operation } from '#protocols/log-service/operation.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from '../support/mounting.ts';
 import { type } from '../support/typing.ts';
 import { SLOW } from '#test/support/tiers.ts';
+import { Played } from '#test/support/trace.ts';
 
 const SECOND = 1_000_000;
 /** Long enough for a request to be sent, too short for a reply. */
@@ -340,6 +341,18 @@ describe('a pending operation', () => {
     await useDatabase().operate({ type: 'begin' });
     await play(on, MOMENT);
     expect(waitOfLatest(on)).toMatchObject({ stuck: false, why: expect.stringMatching(/^No leader among n/) });
+  });
+
+  it.each(['raft', 'zab', 'multipaxos'])('By hand, it names a step that elects a leader of %s', (protocol) => {
+    const run = Played.byHand({ protocol, config: QUIET });
+    const { why } = explainWait(run.world, { client: 16, session: 1, sequence: 1 });
+    expect(why).not.toContain('timeout');
+    run.type(/“(.*)”/.exec(why)![1]!, 'all talk');
+    expect(leaderOf(run.world)?.node).toBe(3);
+    run.type('n1, n2 and n3 crash');
+    expect(explainWait(run.world, { client: 16, session: 1, sequence: 1 }).why).toBe(
+      'c1 cannot reach a running server.',
+    );
   });
 
   it('a pending operation reports that its server has crashed or was removed', SLOW, async () => {

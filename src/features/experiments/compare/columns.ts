@@ -92,7 +92,7 @@ const fileColumns: readonly MeasureColumn[] = [
     id: 'messages',
     title: 'Messages per decision',
     meaning:
-      'Messages between servers, heartbeats and elections included, divided by the number of decisions and aborts.',
+      'All messages from one server to another, also heartbeats, elections and announcements, divided by the number of decisions and aborts.',
     unit: '',
     value: (measured) => perDecision(measured.messages, measured),
     text: short,

@@ -174,7 +174,7 @@ describe('message counts', () => {
     await advanceClock(250);
     const counters = packetCountsOf(on.run.world!, on.run.protocol);
     const agreement = counters.purposes[0]!;
-    expect(one('.cost').textContent).toBe(`${perValueText(agreement.each)} messages per slot`);
+    expect(one('.cost').textContent).toBe(`${perValueText(agreement.each)} agreement messages per slot`);
     const row = [...document.querySelectorAll('tbody tr')].find(
       (each) => each.querySelector('.name')?.textContent === 'accept',
     )!;
