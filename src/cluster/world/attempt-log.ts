@@ -2,7 +2,7 @@
  * The data of the *Ballots* table: what became of each ballot in each recent slot, acceptor by acceptor. Shared code
  * calls a ballot's number a rank, its use in a slot an attempt, and an acceptor a voter. attempts.ts fills the log.
  */
-import type { PhasePromise, PhaseRequest, ReportedVote } from '#protocols/kit/face/phases.ts';
+import type { PhaseMessage, PhaseRequest, ReportedVote } from '#protocols/kit/face/phases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
@@ -37,6 +37,8 @@ export interface Exchange {
   readonly isForgotten: boolean;
   /** The value voted for, in phase 2. */
   readonly value: string | null;
+  /** Whether the promise or vote first reached the proposer after it had given the ballot up; `null` until it does. */
+  readonly isLate: boolean | null;
   /** The rest describes the promise, in phase 1. */
   readonly reports: readonly HeardVote[];
   readonly repliesFlying: number;
@@ -58,6 +60,7 @@ export const NO_EXCHANGE: Exchange = {
   isSaved: false,
   isForgotten: false,
   value: null,
+  isLate: null,
   reports: [],
   repliesFlying: 0,
   replyLoss: null,
@@ -79,6 +82,8 @@ export interface Attempt {
   readonly wanted: string | null;
   /** The value of phase 2, and the `seq` at which that phase began. */
   readonly proposal: { readonly value: string; readonly seq: number } | null;
+  /** Set once the proposer has timed out, or has been overtaken. A user's program does not show that. */
+  readonly isGivenUp?: true;
   /** The exchanges of phase 1 and of phase 2, indexed by node. */
   readonly phases: readonly [readonly (Exchange | undefined)[], readonly (Exchange | undefined)[]];
 }
@@ -96,7 +101,7 @@ export interface SlotAttempts {
 }
 
 /** What finds an attempt in its slot. */
-type AttemptKey = Pick<Attempt, 'id' | 'rank'>;
+export type AttemptKey = Pick<Attempt, 'id' | 'rank'>;
 
 /** Where an exchange is kept. */
 export interface ExchangePlace extends AttemptKey {
@@ -105,7 +110,7 @@ export interface ExchangePlace extends AttemptKey {
   readonly voter: NodeId;
 }
 
-export interface TrackedPacket<Message = PhaseRequest | PhasePromise> {
+export interface TrackedPacket<Message = PhaseMessage> {
   readonly place: ExchangePlace;
   readonly message: Message;
   /** The other requests and promises in the same packet of a user's program. */
@@ -118,7 +123,7 @@ export function partsOf(packet: TrackedPacket): TrackedPacket[] {
 
 export interface AttemptLog {
   readonly slots: Map<number, SlotAttempts>;
-  /** The requests and promises in flight, by packet number. */
+  /** The requests, and the replies to their proposers, that are in flight, by packet number. */
   readonly packets: Map<number, TrackedPacket>;
   /** The request that each node took in its latest step, to which its saves and replies belong. */
   readonly handling: Map<NodeId, TrackedPacket<PhaseRequest>>;

@@ -24,6 +24,7 @@ import {
   type ExchangePlace,
   type TrackedPacket,
 } from './attempt-log.ts';
+import { giveUp, giveUpLatest, isGivenUp } from './given-up.ts';
 import { forkNodeDisk, readableRecordsOf, restartNodeDisk, type NodeDisk } from './node-disk.ts';
 import { readerOf } from './votes.ts';
 import type { World } from './world-types.ts';
@@ -32,6 +33,7 @@ type EventOfType<Type extends RunEvent['type']> = Extract<RunEvent, { type: Type
 
 const tracked = new Map(allKits.filter(({ face }) => face.phases !== undefined).map((kit) => [kit.machine.name, kit]));
 const phasesOf = ({ protocol }: World): PhaseReader => tracked.get(protocol)!.face.phases!;
+const homeOf = (world: World, slot: number): number => (phasesOf(world).isShared ? SHARED : slot);
 const GRANTED = { outcome: 'granted', rival: null } as const;
 
 export function createAttemptLog(protocol: string): AttemptLog | null {
@@ -55,9 +57,13 @@ export function trackAttempts(world: World, log: AttemptLog, event: RunEvent): v
       const { place, message } = part;
       if (event.type === 'lost') lost(log, part, event.cause);
       else if (message.type === 'request') arrived(world, log, { ...part, message });
-      else heard(log, { place, message }, event.seq);
+      else if (message.type === 'promise') heard(log, { place, message }, event.seq);
+      else if (message.type === 'refusal') giveUp(world, log, homeOf(world, place.slot), place);
+      else changeExchange(log, place, ({ isLate }) => ({ isLate: isLate ?? isGivenUp(log, place) }));
     }
-  } else if (event.type === 'crash') crashed(world, log, event);
+  } else if (event.type === 'cancelTimer' && event.name === phasesOf(world).termTimer)
+    giveUpLatest(world, log, SHARED, event.node);
+  else if (event.type === 'crash') crashed(world, log, event);
   else if (event.type === 'request' && world.byHand) requested(world, log, event);
   else if (event.type === 'start' && event.disk !== 'new') restarted(world, log, event);
   else if (event.type === 'standing' && event.key === BELIEFS_ENTRY) believed(log, event);
@@ -70,10 +76,18 @@ function sent(world: World, log: AttemptLog, { node, to, kind, body, packet, seq
   if (family !== 'phase1' && family !== 'phase2' && family !== 'refuse') return;
   const message = phasesOf(world).read(protocol.decode(kind, new Reader(body)));
   if (message === null) return;
-  if (message.type === 'request') return depart(log, packet, { place: placeOf(world, log, message, to, seq), message });
+  if (message.type === 'request') {
+    const place = placeOf(world, log, message, to, seq);
+    if (place.id === seq) giveUpLatest(world, log, place.slot, node, message.rank);
+    return depart(log, packet, { place, message });
+  }
   const request = log.handling.get(node);
   if (request === undefined || !sameRank(request.message.rank, message.rank)) return;
   const { place } = request;
+  if (to === message.rank.node) {
+    if (message.type !== 'promise') log.packets.set(packet, { place, message });
+    if (message.type !== 'refusal' && to !== node) giveUpLatest(world, log, place.slot, node, message.rank);
+  }
   if (message.type === 'refusal') {
     changeExchange(log, place, ({ outcome }) =>
       outcome === 'granted' ? {} : { outcome: 'refused', rival: message.rival! },
@@ -94,18 +108,17 @@ function sent(world: World, log: AttemptLog, { node, to, kind, body, packet, seq
 
 export function depart(log: AttemptLog, packet: number, tracked: TrackedPacket): void {
   log.packets.set(packet, tracked);
-  for (const { place, message } of partsOf(tracked))
-    changeExchange(log, place, ({ flying, repliesFlying }) =>
-      message.type === 'request' ? { flying: flying + 1 } : { repliesFlying: repliesFlying + 1 },
-    );
+  for (const { place, message } of partsOf(tracked)) {
+    if (message.type === 'request') changeExchange(log, place, ({ flying }) => ({ flying: flying + 1 }));
+    else if (message.type === 'promise')
+      changeExchange(log, place, ({ repliesFlying }) => ({ repliesFlying: repliesFlying + 1 }));
+  }
 }
 
 function lost(log: AttemptLog, { place, message }: TrackedPacket, cause: LossCause): void {
-  changeExchange(log, place, ({ flying, repliesFlying }) =>
-    message.type === 'request'
-      ? { flying: flying - 1, loss: cause }
-      : { repliesFlying: repliesFlying - 1, replyLoss: cause },
-  );
+  if (message.type === 'request') changeExchange(log, place, ({ flying }) => ({ flying: flying - 1, loss: cause }));
+  else if (message.type === 'promise')
+    changeExchange(log, place, ({ repliesFlying }) => ({ repliesFlying: repliesFlying - 1, replyLoss: cause }));
 }
 
 function arrived(world: World, log: AttemptLog, request: TrackedPacket<PhaseRequest>): void {
@@ -125,7 +138,11 @@ function heard(log: AttemptLog, { place, message }: TrackedPacket<PhasePromise>,
     before.heardAt !== null || (before.cursor !== 0 && before.cursor !== message.slot)
       ? {}
       : { ...GRANTED, ...withPage(before, message, seq), cursor: message.next, heardAt: message.next ? null : seq };
-  changeExchange(log, place, (before) => ({ repliesFlying: before.repliesFlying - 1, ...hear(before) }));
+  changeExchange(log, place, (before) => ({
+    repliesFlying: before.repliesFlying - 1,
+    ...(before.heardAt === null && { isLate: isGivenUp(log, place) }),
+    ...hear(before),
+  }));
   // A proposer that uses a rank again cannot tell the promises of its earlier use from new ones.
   const latest = latestAttempt(log, place.slot, message.rank);
   if (latest === undefined || latest.id === place.id) return;
@@ -157,7 +174,7 @@ export function placeOf(
   const { phase, rank, slot } = request;
   const { isShared } = phasesOf(world);
   const incarnation = world.nodes.get(rank.node)?.incarnation ?? 0;
-  const home = isShared ? SHARED : slot;
+  const home = homeOf(world, slot);
   const latest = latestAttempt(log, home, rank);
   const id = latest?.incarnation === incarnation ? latest.id : seq;
   const begin = (at: number): void => {

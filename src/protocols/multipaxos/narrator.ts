@@ -13,6 +13,7 @@ import {
   slotsText,
   type Narrator,
   type NodeStep,
+  type Recall,
   type Wording,
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
@@ -29,14 +30,19 @@ import {
   serviceInput,
   serviceSends,
 } from '../log-service/narration.ts';
-import { formatBallot, type Ballot } from '../paxos-family/ballot.ts';
-import { promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
+import { formatBallot, sameBallot, type Ballot } from '../paxos-family/ballot.ts';
+import { answerNoun, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosReplica } from '../paxos-family/view.ts';
 import type { Accept, MultiPaxosMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './machine/timers.ts';
 
 type Step = NodeStep<MultiPaxosMessage>;
+
+interface Known extends Recall {
+  /** The latest ballot for which the server has asked for promises. */
+  readonly ballot?: Ballot | undefined;
+}
 
 const SLOTS = ['slot', 'slots'] as const;
 /** A new leader may have to repeat many slots. */
@@ -65,7 +71,11 @@ function roleAfter(step: Step, before: string): string {
   return roleShown(step, before, ({ type }) => senders[type]);
 }
 
-function received(step: Step, { who }: Wording): string[] {
+/** Whether an answer is for a ballot that the server has given up. */
+const isLate = (before: Known, { ballot }: { readonly ballot: Ballot }): boolean =>
+  before.ballot !== undefined && (before.role === 'follower' || !sameBallot(ballot, before.ballot));
+
+function received(step: Step, { who, before }: Wording<Known>): string[] {
   return [
     ...alike(
       heardOf(step, 'prevoted'),
@@ -73,13 +83,13 @@ function received(step: Step, { who }: Wording): string[] {
       (_, from, { granted }) =>
         granted ? has('pre-vote', '', from, who) : `has been refused a pre-vote by ${who(from)}`,
     ),
-    ...promisesHeard(heardOf(step, 'promise'), who),
+    ...promisesHeard(heardOf(step, 'promise'), who, (one) => isLate(before, one)),
     ...refusalsHeard(heardOf(step, 'refuse'), who),
     // A decision names its own voters.
     ...alike(
       effectsOf(step, 'chosen').length > 0 ? [] : heardOf(step, 'accepted'),
       ({ ballot, slot }) => `for slot ${slot} in ${formatBallot(ballot)}`,
-      (about, from) => has('vote', about, from, who),
+      (about, from, first) => has(answerNoun('vote', isLate(before, first)), about, from, who),
     ),
     hasFired(step, ELECTION) && effectsOf(step, 'note').length === 0 ? 'times out' : '',
   ];
@@ -225,16 +235,20 @@ function deeds(step: Step, wording: Wording): Deed[] {
   return serviceDeeds(step, wording, [SLOTS, 'chosen'], own, givesUp);
 }
 
-export const multipaxosNarrator: Narrator<MultiPaxosMessage> = {
-  recall: (step, before) => ({ role: roleAfter(step, before.role) }),
+export const multipaxosNarrator: Narrator<MultiPaxosMessage, Known> = {
+  recall: (step, before) => ({
+    role: roleAfter(step, before.role),
+    ballot: sentOf(step, 'prepare')[0]?.message.ballot ?? before.ballot,
+  }),
   tell,
   deeds,
   isGossip: ({ type }) => GOSSIP.includes(type),
-  topicOf(message) {
+  topicOf(message, before) {
     if (message.type === 'prevoted') return topic('pre-votes', message.ballot);
-    if (message.type === 'promise') return topic('promises', message.ballot);
+    if (message.type === 'promise') return topic(answerNoun('promises', isLate(before, message)), message.ballot);
     if (message.type === 'refuse') return topic('refusals', message.ballot);
-    return message.type === 'accepted' ? topic('votes', message.ballot, message.slot) : null;
+    if (message.type !== 'accepted') return null;
+    return topic(answerNoun('votes', isLate(before, message)), message.ballot, message.slot);
   },
   opens: (message) =>
     message.type === 'prevote'

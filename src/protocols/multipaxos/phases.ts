@@ -1,10 +1,12 @@
 import type { PhaseReader } from '../kit/face/phases.ts';
 import { textOf } from '../log-service/command.ts';
 import type { MultiPaxosMessage } from './machine/messages.ts';
+import { HEARTBEAT } from './machine/timers.ts';
 
 export const phases: PhaseReader<MultiPaxosMessage> = {
   requests: ['prepare', 'accept'],
   isShared: true,
+  termTimer: HEARTBEAT,
   read(message) {
     switch (message.type) {
       case 'prepare':

@@ -6,11 +6,18 @@ import { formatBallot, type Ballot } from './ballot.ts';
 
 type Refusal = { readonly ballot: Ballot; readonly promised: Ballot };
 
-export function promisesHeard(promises: readonly Heard<{ readonly ballot: Ballot }>[], who: Wording['who']): string[] {
+/** An answer is late if its ballot has been given up. */
+export const answerNoun = (noun: string, isLate: boolean): string => (isLate ? `late ${noun}` : noun);
+
+export function promisesHeard<Answer extends { readonly ballot: Ballot }>(
+  promises: readonly Heard<Answer>[],
+  who: Wording['who'],
+  isLate: (promise: Answer) => boolean,
+): string[] {
   return alike(
     promises,
     ({ ballot }) => `for ${formatBallot(ballot)}`,
-    (about, from) => has('promise', about, from, who),
+    (about, from, first) => has(answerNoun('promise', isLate(first)), about, from, who),
   );
 }
 

@@ -17,10 +17,10 @@ import {
 import { namedText } from '../kit/named-text.ts';
 import { nameOf, type NodeView } from '../kit/protocol.ts';
 import { compareBallots, formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
-import { instanceDeeds, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
+import { answerNoun, instanceDeeds, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';
 import { latencyText } from '#util/format.ts';
-import { quote, type PaxosMessage } from './machine/messages.ts';
+import { quote, type Accepted, type PaxosMessage, type Promised } from './machine/messages.ts';
 import { RETRY } from './machine/proposer.ts';
 import { readRecord } from './machine/state.ts';
 
@@ -34,6 +34,9 @@ interface Standing {
   /** Whether that ballot has reached phase 2. */
   readonly isAsking?: boolean;
   readonly promised?: Ballot;
+  /** The latest ballot that the node has given up, and the latest that it has given up for lack of time. */
+  readonly givenUp?: Ballot;
+  readonly timedOut?: Ballot;
 }
 
 interface Known extends Recall {
@@ -94,7 +97,10 @@ function instancesAfter(step: Step, before: Known): readonly Standing[] {
   const saved = step.saved.map(readRecord).findLast((fact) => fact.type !== 'round');
   const slot = slotOf(step) || (asked && 'instance' in asked ? asked.instance : 0);
   const wanted = step.replies.length === 0 ? wantedIn(step) : undefined;
+  const { ballot } = standingIn(before, slot);
   const news = {
+    ...(ballot && isOvertaken(step) && { givenUp: ballot }),
+    ...(ballot && timesOut(step) && { givenUp: ballot, timedOut: ballot }),
     ...(wanted !== undefined && { wanted }),
     ...(asked && 'ballot' in asked && { ballot: asked.ballot, isAsking: asked.type === 'accept' }),
     ...(saved && { promised: saved.slot.promised }),
@@ -112,10 +118,24 @@ function isOvertaken(step: Step): boolean {
   return hasNote(step) && (messageIn(step)?.type === 'nack' || (roleOf(step) === 'acceptor' && step.saved.length > 0));
 }
 
+/** The runner also notes a timer that does not exist, but no ballot follows that. */
+const timesOut = (step: Step): boolean => retriedInstance(step) > 0 && hasNote(step) && step.saved.length > 0;
+
+const isUpTo = (ballot: Ballot, last: Ballot | undefined): boolean =>
+  ballot.node === last?.node && compareBallots(ballot, last) <= 0;
+
+function isLateAfter(before: Known, { instance, ballot }: Promised | Accepted): boolean {
+  return isUpTo(ballot, standingIn(before, instance).givenUp);
+}
+
+/** An answer that teaches patience is late, even if its instance is no longer remembered. */
+function isLate(step: Step, before: Known, answer: Promised | Accepted): boolean {
+  return isLateAfter(before, answer) || effectsOf(step, 'patience').length > 0;
+}
+
 function settles(step: Step): string[] {
-  const timedOut = retriedInstance(step) > 0 && hasNote(step);
   return [
-    ...(timedOut ? [`promises ${retriedInstance(step)} `] : []),
+    ...(retriedInstance(step) > 0 && hasNote(step) ? [`promises ${retriedInstance(step)} `] : []),
     ...sentOf(step, 'accept').map(({ message }) => topic('promises', message.instance, message.ballot)),
     ...effectsOf(step, 'chosen').map(({ slot, rank }) => topic('votes', slot, rank)),
     ...heardOf(step, 'nack').map(({ message }) => topic('refusals', message.instance, message.ballot)),
@@ -133,14 +153,18 @@ function ends(step: Step): string[] {
   ];
 }
 
-function received(step: Step, { who }: Wording): string[] {
+function received(step: Step, { who, before }: Wording<Known>): string[] {
   const { input } = step;
   const wanted = wantedIn(step);
   const isSilent = step.sent.length === 0 && step.saved.length === 0 && step.effects.length === 0;
   const only = input.type === 'timer' ? 'only ' : '';
   return [
     wanted === undefined ? '' : `wants ${quote(wanted)}`,
-    ...promisesHeard(heardOf(step, 'promise'), (nodes) => only + who(nodes)),
+    ...promisesHeard(
+      heardOf(step, 'promise'),
+      (nodes) => only + who(nodes),
+      (one) => isLate(step, before, one),
+    ),
     ...refusalsHeard(heardOf(step, 'nack'), who),
     // The decision names its own voters.
     ...(effectsOf(step, 'chosen').some(({ quorum }) => quorum.length > 0)
@@ -148,7 +172,7 @@ function received(step: Step, { who }: Wording): string[] {
       : alike(
           heardOf(step, 'accepted'),
           ({ ballot, value }) => `for ${quote(value)} in ${formatBallot(ballot)}`,
-          (about, from) => has('vote', about, from, who),
+          (about, from, first) => has(answerNoun('vote', isLate(step, before, first)), about, from, who),
         )),
     ...(isSilent ? [...heardOf(step, 'prepare'), ...heardOf(step, 'accept')] : []).map(
       ({ from, message }) => `gets ${message.type} ${formatBallot(message.ballot)} from ${who([from])}`,
@@ -193,12 +217,17 @@ function sends(step: Step, { who }: Wording): string[] {
   });
 }
 
-function decisions(step: Step, { who }: Wording): string[] {
+function decisions(step: Step, { who, before }: Wording<Known>): string[] {
   const learned = effectsOf(step, 'chosen');
   const [first] = learned;
   if (first === undefined) return heardOf(step, 'learned').map(({ from }) => `hears from ${who([from])} of a decision`);
-  if (learned.length === 1 && first.quorum.length > 0)
-    return [`${has('vote', `in ${formatBallot(first.rank)}`, first.quorum, who)}: ${quote(first.value)} is chosen`];
+  if (learned.length === 1 && first.quorum.length > 0) {
+    const input = messageIn(step);
+    const late = input?.type === 'accepted' && isLate(step, before, input) ? ', the last one late' : '';
+    return [
+      `${has('vote', `in ${formatBallot(first.rank)}`, first.quorum, who)}${late}: ${quote(first.value)} is chosen`,
+    ];
+  }
   const source = step.input.type === 'message' ? `learns from ${who([step.input.from])}` : 'learns from its disk';
   if (learned.length === 1) return [`${source} that ${quote(first.value)} is chosen`];
   const values = learned.slice(0, VALUES_NAMED_MAX).map(({ value }) => quote(value));
@@ -283,6 +312,17 @@ function sentDeed(step: Step, message: PaxosMessage): Deed | [] {
   }
 }
 
+/** In a duel, late answers are routine. After a timeout they show why nothing is chosen, so every log has them. */
+function lateDeed(step: Step, before: Known): Deed[] {
+  const input = messageIn(step);
+  if ((input?.type !== 'promise' && input?.type !== 'accepted') || !isLate(step, before, input)) return [];
+  const { type, instance: slot, ballot } = input;
+  const noun = answerNoun(type === 'promise' ? type : 'vote', true);
+  const isMinor = !isUpTo(ballot, standingIn(before, slot).timedOut);
+  const words = [step.heard.length > 1 ? `${noun}s` : `a ${noun}`, 'for', formatBallot(ballot)];
+  return step.effects.length > 0 ? [] : [deed('get', words, { slot, tryOf: step.node, ...(isMinor && { isMinor }) })];
+}
+
 function deeds(step: Step, { before }: Wording<Known>): Deed[] {
   const [slot, input, learned] = [slotOf(step), messageIn(step), effectsOf(step, 'chosen')];
   const ballot = input?.type === 'nack' ? input.ballot : standingIn(before, slot).ballot;
@@ -290,6 +330,7 @@ function deeds(step: Step, { before }: Wording<Known>): Deed[] {
   const slots = learned.map((one) => one.slot);
   return [
     ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
+    ...lateDeed(step, before),
     ...effectsOf(step, 'patience').map(({ timeout }) =>
       deed('learn', ['to wait', latencyText(timeout)], { slot, role: 'proposer' }),
     ),
@@ -336,10 +377,11 @@ export const paxosNarrator: Narrator<PaxosMessage, Known> = {
   // An acceptor answers a query by repeating its votes.
   isGossip: ({ type }, input) =>
     type === 'learned' || type === 'query' || (input.type === 'message' && input.message.type === 'query'),
-  topicOf(message) {
-    if (message.type === 'promise') return topic('promises', message.instance, message.ballot);
-    if (message.type === 'accepted') return topic('votes', message.instance, message.ballot);
-    return message.type === 'nack' ? topic('refusals', message.instance, message.ballot) : null;
+  topicOf(message, before) {
+    if (message.type === 'nack') return topic('refusals', message.instance, message.ballot);
+    if (message.type !== 'promise' && message.type !== 'accepted') return null;
+    const what = answerNoun(message.type === 'promise' ? 'promises' : 'votes', isLateAfter(before, message));
+    return topic(what, message.instance, message.ballot);
   },
   opens: (message) => (message.type === 'prepare' ? topic('promises', message.instance, message.ballot) : null),
   settles,

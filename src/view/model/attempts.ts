@@ -19,9 +19,10 @@ export interface CastVote {
 
 /**
  * What became of a promise. `used`: it reached the proposer before phase 2 began, and `late`: afterwards. `heard`: it
- * reached the proposer, which has not begun phase 2. `unsent`: it is on the disk, but did not leave the acceptor.
+ * reached the proposer, which has not begun phase 2. `abandoned`: it reached the proposer after that had given the ballot
+ * up. `unsent`: it is on the disk, but did not leave the acceptor.
  */
-export type PromiseFate = 'used' | 'heard' | 'late' | 'flying' | 'lost' | 'unsent' | 'given';
+export type PromiseFate = 'used' | 'heard' | 'late' | 'abandoned' | 'flying' | 'lost' | 'unsent' | 'given';
 
 interface Grant {
   readonly isSaved: boolean;
@@ -35,7 +36,8 @@ export type AttemptCell =
   | { readonly state: 'ignored'; readonly isRepeat: boolean }
   /** A user's program need not name the `rival`. */
   | { readonly state: 'refused'; readonly rival: Rank | null; readonly isSilent: boolean }
-  | ({ readonly state: 'voted'; readonly value: string } & Grant)
+  /** `isLate`: the vote reached the proposer after that had given the ballot up. */
+  | ({ readonly state: 'voted'; readonly value: string; readonly isLate?: true } & Grant)
   | ({
       readonly state: 'promised';
       readonly fate: PromiseFate;
@@ -142,8 +144,9 @@ interface CellPlace {
 
 function cellOf(world: World, place: CellPlace, exchange: Exchange): AttemptCell {
   const { attempt, slot, phase, voter } = place;
-  const { outcome, rival, isSaved, isForgotten } = exchange;
-  if (outcome === 'granted' && phase === 2) return { state: 'voted', value: exchange.value!, isSaved, isForgotten };
+  const { outcome, rival, isSaved, isForgotten, isLate } = exchange;
+  if (outcome === 'granted' && phase === 2)
+    return { state: 'voted', value: exchange.value!, isSaved, isForgotten, ...(isLate && { isLate }) };
   if (outcome === 'granted') {
     const fate = fateOf(place, exchange);
     const vote = exchange.reports.find((one) => one.slot === slot);
@@ -169,7 +172,11 @@ function cellOf(world: World, place: CellPlace, exchange: Exchange): AttemptCell
 
 const coversSlot = ({ until }: Exchange, slot: number): boolean => until === 0 || slot < until;
 
-function fateOf({ attempt, proposal }: CellPlace, { heardAt, repliesFlying, replyLoss }: Exchange): PromiseFate {
+function fateOf(
+  { attempt, proposal }: CellPlace,
+  { heardAt, isLate, repliesFlying, replyLoss }: Exchange,
+): PromiseFate {
+  if (heardAt !== null && isLate) return 'abandoned';
   if (heardAt !== null) return proposal === null ? 'heard' : heardAt <= proposal.seq ? 'used' : 'late';
   if (repliesFlying > 0) return 'flying';
   return replyLoss !== null ? 'lost' : attempt.incarnation === 0 ? 'given' : 'unsent';

@@ -76,8 +76,11 @@ describe.each(['paxos', 'multipaxos'])('every cell of the ballots of %s is true'
       'report',
       'no report',
     ];
-    const fates = ['used', 'heard', 'late', 'flying', 'lost'].map((fate) => `promise ${fate}`);
-    const own = protocol === 'paxos' ? ['forgotten', 'ignored', 'refused silently'] : ['own report'];
+    const fates = ['used', 'heard', 'late', 'abandoned', 'flying', 'lost'].map((fate) => `promise ${fate}`);
+    const own =
+      protocol === 'paxos'
+        ? ['forgotten', 'ignored', 'refused silently', 'voted late', 'promise after a timeout']
+        : ['own report'];
     const kinds = [...[...cells, ...fates, ...own].map((kind) => `cell: ${kind}`), 'ballot: forced', 'ballot: free'];
     expect(kinds.filter((kind) => !checked.has(kind))).toEqual([]);
   });

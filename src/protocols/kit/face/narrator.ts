@@ -72,7 +72,7 @@ export interface Narrator<Message = unknown, Known extends Recall = Recall> {
   deeds?(step: NodeStep<Message>, wording: Wording<Known>): readonly Deed[];
   /** Whether a message only keeps the nodes in touch. @default by its kind (`gossipIn`) */
   isGossip?(message: Message, input: StepInput<Message>): boolean;
-  topicOf?(message: Message): string | null;
+  topicOf?(message: Message, before: Known): string | null;
   /** Returns the topic of the replies to a request, which count again even if that topic had ended. */
   opens?(message: Message): string | null;
   /** Returns the topics that a step settles. One that ends in a space stands for all that begin so. */

@@ -41,6 +41,8 @@ export interface PhaseReader<Message = unknown> {
   readonly requests: readonly [first: string, second: string];
   /** Whether one phase 1 covers all slots. Its leader then promises and votes without a message to itself. */
   readonly isShared: boolean;
+  /** If phase 1 is shared, the timer that a server cancels when it gives up its ballot. */
+  readonly termTimer?: string;
   /** Reads a message of the families `phase1`, `phase2` and `refuse`; `null` if it belongs to neither phase. */
   read(message: Message): PhaseMessage | null;
   /** Present for a user's program. A message can have several labels, and a label needs no message. */

@@ -58,7 +58,7 @@ export class BriefLog {
     const merged = new MergedDeeds(only !== null);
     const [openings, violations]: [BriefLine[], LogLine[]] = [[], []];
     for (const line of log.lines.slice(indexOf(from), indexOf(until))) {
-      if (line.kind === 'gossip' || (line.kind === 'count' && only === null) || !standsAt(line, until)) continue;
+      if (line.kind === 'gossip' || !standsAt(line, until)) continue;
       if (line.kind === 'violation') violations.push(line);
       else {
         const { deeds, opening } = this.#readLine(line);
@@ -108,7 +108,9 @@ export class BriefLog {
 
   #readStep(line: LogLine): ReadLine {
     const { only, textOf } = this.#context;
-    const all = line.kind === 'count' ? [] : deedsOf(this.#protocol, this.#narrators(line.node!), line);
+    const deeds = deedsOf(this.#protocol, this.#narrators(line.node!), line);
+    // Replies that have led to nothing are news only as part of a try.
+    const all = line.kind === 'count' ? deeds.filter(({ tryOf }) => tryOf !== undefined) : deeds;
     const start = line.rows.find(({ event }) => event.type === 'start')?.event;
     const opening =
       start?.type === 'start' && start.disk !== 'new'

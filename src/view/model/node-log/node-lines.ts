@@ -92,7 +92,7 @@ export class NodeLines {
     if (!acts) {
       if (input.type === 'timer' || input.type === 'other' || isBrokenAgain) return this.fold(rows);
       if (input.type === 'message' && narrator.isGossip(input.message, input)) return this.fold(rows);
-      const topic = input.type === 'message' ? (narrator.topicOf?.(input.message) ?? null) : null;
+      const topic = input.type === 'message' ? (narrator.topicOf?.(input.message, before) ?? null) : null;
       if (topic !== null) return this.#count(topic, rows, before);
     }
     return this.#tell(rows, step, before, after);

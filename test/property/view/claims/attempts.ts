@@ -184,6 +184,8 @@ function checkCell(column, phase: number, voter: number): void {
     case 'voted': {
       const isOnDisk = votes.some(({ value }) => value === cell.value);
       if (!cell.isSaved) return claim('voted unsaved', (!isSole || !isOnDisk) && replies.length > 0);
+      const [heard] = byArrival(replies.filter(({ to }) => to === facts.rank.node));
+      if (cell.isLate) claim('voted late', !isSole || (heard !== undefined && hasGivenUp(column, heard.arrived)));
       return claim('voted', isOnDisk);
     }
     case 'promised':
@@ -193,6 +195,32 @@ function checkCell(column, phase: number, voter: number): void {
       );
       return checkPromise(column, cell, voter, replies, claim);
   }
+}
+
+/** The proposer's own notes on giving up a ballot. The table reads none of them. */
+function notesOn({ scene, slot, facts: { rank } }) {
+  const pattern = new RegExp(`^(gave up|timed out .* for) ${rank.round}\\.${rank.node}\\b.*\\(instance ${slot}\\)$`);
+  return scene.ledger.events.filter(
+    ({ type, node, text }) => type === 'note' && node === rank.node && pattern.test(text),
+  );
+}
+
+/** Whether the proposer has left a ballot before an event: by its own word, or because it lost or ended the request. */
+function hasGivenUp(column, seq: number): boolean {
+  const { scene, slot, facts } = column;
+  const since = scene.ledger.events.slice(Math.max(0, facts.id), seq).filter(({ node }) => node === facts.rank.node);
+  const ends = ({ type, name }) =>
+    type === 'start' ||
+    (type === 'cancelTimer' && name === (scene.protocol.leaders ? 'heartbeat' : `retry/${slot}`)) ||
+    (scene.protocol.leaders && type === 'timer' && name === 'election');
+  return !scene.isSound || facts.isGiven || since.some(ends) || notesOn(column).some((note) => note.seq < seq);
+}
+
+/** The table learns of a timeout from the next prepare, which a crash or a full disk can prevent. */
+function hasMissedRetry({ scene, facts }, seq: number): boolean {
+  return scene.ledger.events
+    .slice(facts.id, seq)
+    .some(({ type, node }) => type === 'crash' && node === facts.rank.node);
 }
 
 function checkPromise(column, cell, voter: number, replies, claim): void {
@@ -235,5 +263,11 @@ function checkPromise(column, cell, voter: number, replies, claim): void {
         ? 'given'
         : 'unsent';
   const real = heard === undefined ? unheard : at === Infinity ? 'heard' : heard.arrived < at ? 'used' : 'late';
-  claim(`promise ${fate}`, fate === real);
+  claim(
+    `promise ${fate}`,
+    fate === 'abandoned' ? heard !== undefined && hasGivenUp(column, heard.arrived) : fate === real,
+  );
+  const isTimeout = ({ seq, text }) => seq < heard?.arrived && text.startsWith('timed out');
+  if (scene.isSound && scene.world.handSpans.length === 0 && !scene.protocol.leaders && notesOn(column).some(isTimeout))
+    claim('promise after a timeout', fate === 'abandoned' || hasMissedRetry(column, heard.arrived));
 }

@@ -44,7 +44,7 @@ const SENDS = [
 
 /** A clause that says that something was received. The group `from` has its senders. */
 const RECEIPTS = [
-  [`^has (?:a )?(?<word>promise)s? for (?<rank>\\S+) from (?:only )?(?<from>${NODES})`],
+  [`^has (?:a )?(?:late )?(?<word>promise)s? for (?<rank>\\S+) from (?:only )?(?<from>${NODES})`],
   [`^has (?:a )?(?<word>vote)s? for (?<rank>term \\d+) from (?<from>${NODES})$`],
   [`^has (?:a )?pre-votes? .*?from (?<from>${NODES})$`],
   [`^has a (?<word>yes|no) from (?:only )?(?<from>${NODES})$`],

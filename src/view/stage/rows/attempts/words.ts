@@ -26,7 +26,12 @@ const LOSSES: Readonly<Record<LossCause, readonly [word: string, clause: string]
   broken: ['lost', 'was lost with its connection'],
 };
 
-const UNHEARD: Partial<Record<PromiseFate, string>> = { late: 'late', lost: 'unheard', unsent: 'unsent' };
+const UNHEARD: Partial<Record<PromiseFate, string>> = {
+  late: 'late',
+  abandoned: 'late',
+  lost: 'unheard',
+  unsent: 'unsent',
+};
 
 const voteText = ({ face, shown }: Wording, { rank, value }: CastVote): string =>
   `${shown(value)} in ${face.rank(rank).text}`;
@@ -47,7 +52,7 @@ export function cellTexts(wording: Wording, cell: AttemptCell): string[] {
       return [cell.rival === null ? 'refused' : `refused for ${face.rank(cell.rival).text}`];
     case 'voted': {
       const [{ held }, value] = [face.words, shown(cell.value)];
-      const flaw = flawOf(cell);
+      const flaw = flawOf(cell) ?? (cell.isLate && 'late');
       return flaw ? [`${held} ${value}, ${flaw}`, `${value}, ${flaw}`] : [`${held} ${value}`, value];
     }
     case 'promised': {
@@ -139,6 +144,7 @@ export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: 
   const [who, proposer] = [nameOf(voter), nameOf(facts.rank.node)];
   const request = `${face.phases!.requests[phase - 1]} ${face.rank(facts.rank).text}`;
   const start = `${face.words.phases[phase - 1]}: `;
+  const tooLate = `reached ${proposer} after it had given up this ${face.words.rank}`;
   switch (cell?.state) {
     case undefined:
       return `${start}no ${request} to ${who} is on record.`;
@@ -155,8 +161,10 @@ export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: 
       const how = cell.isSilent ? ', without a reply' : '';
       return `${start}${who} refused ${request}${how}${cell.rival ? `: it had promised ${rankName(face, cell.rival)}` : ''}.`;
     }
-    case 'voted':
-      return `${start}${who} ${face.words.held} ${shown(cell.value)} in ${rankName(face, facts.rank)}.${flawSentence(cell)}`;
+    case 'voted': {
+      const late = cell.isLate ? ` The vote ${tooLate}, and counts all the same.` : '';
+      return `${start}${who} ${face.words.held} ${shown(cell.value)} in ${rankName(face, facts.rank)}.${late}${flawSentence(cell)}`;
+    }
     case 'promised': {
       const { report, fate, cause } = cell;
       const vote =
@@ -169,6 +177,7 @@ export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: 
           : ` ${proposer} used this promise.`,
         heard: ` The promise reached ${proposer}.`,
         late: ` The promise reached ${proposer} after it had proposed.`,
+        abandoned: ` The promise ${tooLate}.`,
         flying: ` The promise has not reached ${proposer} yet.`,
         lost: ` The promise ${cause && LOSSES[cause][1]}.`,
         unsent: ` ${proposer} has not had the whole promise, and none of it is on its way.`,
