@@ -10,14 +10,13 @@ const SLOW_FROM = 1_000_000;
 function rowOf(metric: string, stops: readonly number[], nodes = 5): BenchRow {
   const worst = (adaptiveTimeout: boolean): number =>
     Math.max(...stops.flatMap((stop) => SEEDS.map((seed) => medianRoundTrips(stop, seed, { nodes, adaptiveTimeout }))));
+  const reference = worst(false);
   return {
     bench: 'slow-network',
     metric,
     value: worst(true),
     unit: 'round trips',
-    reference: worst(false),
-    referenceName: 'Without the setting',
-    isBaseline: true,
+    ...(reference < Infinity && { reference, referenceName: 'Without the setting', isBaseline: true }),
     ...(nodes === 5 && { aim: '<= 6' }),
   };
 }

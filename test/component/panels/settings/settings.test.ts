@@ -250,14 +250,20 @@ describe('client panel', () => {
 });
 
 describe('protocol panel', () => {
-  it('the protocol panel has switches for backoff and nacks that configure the running cluster', async () => {
+  it('the protocol panel has switches for backoff, nacks and the adaptive timeout that configure the running cluster', async () => {
     const on = await scene();
     show(SettingsColumn);
     const switches = [...document.querySelectorAll<HTMLElement>('section[aria-label="Protocol"] [role="switch"]')];
-    expect(switches).toHaveLength(2);
+    expect(switches).toHaveLength(3);
     switches[0]!.click();
     await settled();
     expect(on.bridge.commands).toEqual([{ type: 'configure', config: { backoff: false } }]);
     expect(on.run.world!.config).toMatchObject({ backoff: false, nacks: true });
+    for (const isOn of [true, false]) {
+      switches[2]!.click();
+      await settled();
+      expect(switches[2]!.getAttribute('aria-checked')).toBe(String(isOn));
+      expect(Object.hasOwn(on.run.world!.config, 'adaptiveTimeout')).toBe(isOn);
+    }
   });
 });
