@@ -36,7 +36,7 @@ test("the tutorial's steps for an experiment, a value, rival values, a crash, pa
   });
   await tutorialStep('n5 has no quorum, so its request still waits', async () => {
     await person.show('Results');
-    await expect(results.filter({ hasText: 'no quorum' })).toContainText(/n5.*over \d/);
+    await expect(results.filter({ hasText: '1 of 5, needs 3' })).toContainText(/n5.*over \d/);
   });
   await tutorialStep('its messages are *Lost at the cut*', async () => {
     await app.node(5).locator('.disc').click();

@@ -5,6 +5,8 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { marked } from 'marked';
 import { expect, it, onTestFinished } from 'vitest';
 import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 import { headerInEngine } from '#features/teaching/challenge/engines.ts';
@@ -44,22 +46,34 @@ it.each(SCENARIOS.slice(0, -1))('the recorded defaults of engine 10 give the hea
 it.each([
   ['grade challenge.yaml solution.synod', 'solution.grade.txt'],
   ['sweep --merge sweep-shard-2.json sweep-shard-1.json --csv', 'sweep-merged.csv'],
-  ['export demo-islands.synod --format results-csv', 'demo-islands.results.csv'],
 ])('synod %s prints its released output', SLOW, async (line, expected) => {
   expect(await call(line)).toMatchObject({ code: 0, output: read(expected) });
 });
 
-it('the results in Markdown keep their figures', SLOW, async () => {
-  // The second and the last column are sentences, whose wording may change.
-  const figures = (table: string) =>
-    table.split('\n').map((row) =>
-      row
-        .split(/(?<!\\)\|/)
-        .toSpliced(2, 1)
-        .slice(0, -2),
-    );
+it('the results in CSV keep their columns, before any new ones', SLOW, async () => {
+  const released = parse(read('demo-islands.results.csv'));
+  const { code, output } = await call('export demo-islands.synod --format results-csv');
+  expect([code, parse(output).map((row) => row.slice(0, released[0]!.length))]).toEqual([0, released]);
+});
+
+it('the results in Markdown keep the figures of the columns that the table still has', SLOW, async () => {
+  const rowsOf = (table: string) => {
+    const [{ header, rows }] = marked.lexer(table);
+    return rows.map((row) => Object.fromEntries(row.map(({ text }, i) => [header[i].text, text])));
+  };
+  const sheet = parse(read('demo-islands.results.csv'), { columns: true, cast: true });
   const { output } = await call('export demo-islands.synod --format results-markdown');
-  expect(figures(output)).toEqual(figures(read('demo-islands.results.md')));
+  expect(rowsOf(output)).toMatchObject(
+    rowsOf(read('demo-islands.results.md')).map((row, i) => ({
+      From: row.From,
+      Island: row.Island.replace('n1 n2 n3 n4 n5', 'all'),
+      // 1.3 told the requests of earlier periods in its notes.
+      Answered: String(Number(row.Answered) + sheet[i].earlier_answered),
+      Waiting: String(Number(row.Waiting) + sheet[i].earlier_waiting),
+      'Time to answer': row['Time to answer'],
+      Ballots: row.Ballots,
+    })),
+  );
 });
 
 it('a sweep reuses every result of its folder, and saves the same worst run', SLOW, async () => {

@@ -74,9 +74,9 @@ test('each compared cluster loses its own leader @long', async ({ person }) => {
   await expect(page.getByRole('img', { name: /^Who led when/ })).toContainText(/term 2.*epoch 2/s);
   await page.getByText('By period').click();
   const periods = page.getByRole('region', { name: 'Results by period' });
-  await expect(periods.getByRole('row').filter({ hasText: /no (quorum|majority)/ })).toHaveCount(3);
+  await expect(periods.getByRole('row').filter({ hasText: '1 of 5, needs 3' })).toHaveCount(3);
   await page.getByText('Over time').click();
   await expect(
-    page.getByRole('img', { name: /^Latency and decisions.*\| n\d at 0:20\.0/ }).locator('svg'),
+    page.getByRole('img', { name: /^Latency and decisions.*n\d cut off at 0:20\.0/ }).locator('svg'),
   ).toBeVisible();
 });
