@@ -16,6 +16,7 @@ import { runActions } from './run-actions.ts';
 import { stageActions } from './stage-actions.ts';
 import { statusActions } from './status-actions.ts';
 import { timeActions } from './time-actions.ts';
+import { fitTimersAction } from './timer-actions.ts';
 import { playbackActions } from './playback-actions.ts';
 import { windowActions } from './window-actions.ts';
 import { useBranches } from '../stores/branches.ts';
@@ -55,6 +56,7 @@ const registry = computed(() => {
     ...regionActions,
     ...stageActions,
     ...linkActions,
+    fitTimersAction,
     ...packetActions,
     ...runActions,
     ...statusActions,

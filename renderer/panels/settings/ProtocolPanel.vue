@@ -2,6 +2,8 @@
 import { computed } from 'vue';
 import { hasQuorums } from '#protocols/kit/votes/quorum.ts';
 import { systemOf } from '#protocols/systems.ts';
+import { useActions } from '../../actions/actions.ts';
+import ActionButton from '../../components/ActionButton.vue';
 import UiSection from '../../components/UiSection.vue';
 import { useRun } from '../../stores/run.ts';
 import ProtocolSettings from './ProtocolSettings.vue';
@@ -10,6 +12,7 @@ import RunFieldset from './RunFieldset.vue';
 import SystemFlags from './SystemFlags.vue';
 
 const run = useRun();
+const { action: fit } = useActions().bind('fit-timers');
 const groups = computed(() => run.protocol.settings ?? []);
 const quorums = computed(() => hasQuorums(run.world?.config));
 const system = computed(() => run.session && systemOf(run.session.header));
@@ -17,6 +20,7 @@ const system = computed(() => run.session && systemOf(run.session.header));
 
 <template>
   <UiSection v-if="groups.length > 0 || quorums" title="Protocol">
+    <p v-if="fit.offered!(run)" class="fit"><ActionButton name="fit-timers" /></p>
     <RunFieldset>
       <ProtocolSettings v-for="group in groups.filter(({ title }) => title === '')" :key="group.title" :group="group" />
       <QuorumSetting v-if="quorums" />
@@ -33,7 +37,12 @@ const system = computed(() => run.session && systemOf(run.session.header));
   padding-top: var(--space-2);
 }
 
-.titled:empty {
+.fit {
+  padding-bottom: var(--space-2);
+}
+
+.titled:empty,
+.fit:empty {
   padding: 0;
 }
 </style>

@@ -25,6 +25,7 @@ export interface Change {
   readonly after?: unknown;
   /** Whether a slider can make this change. */
   readonly isGradual?: boolean;
+  readonly isLongerTimer?: boolean;
 }
 
 export const PARTITION = 'partition';

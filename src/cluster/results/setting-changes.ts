@@ -25,6 +25,8 @@ export interface SettingChange {
   readonly text: string;
   readonly before: unknown;
   readonly after: unknown;
+  /** Whether it is a timer of the protocol that has become longer. */
+  readonly isLongerTimer?: boolean;
 }
 
 type Values = { readonly [name: string]: unknown };
@@ -98,7 +100,8 @@ function configChanges(declarations: Declarations, old: Values, now: Values, pat
       declaration.type === 'custom'
         ? `new ${name}`
         : `${lower(declaration.label ?? name.replace('.', ' '))}: ${valueText(declaration, after)}`;
-    return { name, text, before, after };
+    const isTimer = path === '' && 'unit' in declaration && declaration.unit === 'µs';
+    return { name, text, before, after, ...(isTimer && Number(after) > Number(before) && { isLongerTimer: true }) };
   });
 }
 

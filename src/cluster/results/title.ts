@@ -9,7 +9,10 @@ import type { Island } from './period.ts';
 import type { Situation } from './records.ts';
 
 export function titleText(changes: readonly Change[], before: Situation, after: Situation): string {
-  return actText(changes, before, after, { split: movesText, links: slowText });
+  // Fitting the timers changes up to six at once. Changes with equal texts are told as one.
+  const hasMany = changes.filter(({ isLongerTimer }) => isLongerTimer).length > 1;
+  const told = changes.map((one) => (hasMany && one.isLongerTimer ? { ...one, text: 'timers lengthened' } : one));
+  return actText(told, before, after, { split: movesText, links: slowText });
 }
 
 /** Returns `null` if nobody has changed islands. */

@@ -62,6 +62,8 @@ export const paxosSettings = defineSettings(
     retryAfter: {
       ...DURATION,
       default: 2_000_000,
+      label: 'Timeout',
+      tooltip: 'How long a proposer waits for a quorum in each phase, before it gives up the ballot.',
       help: 'How long a proposer waits for a quorum in each phase, µs.',
       sample: sampleRetry,
     },
