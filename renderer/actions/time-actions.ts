@@ -1,4 +1,14 @@
-import { ChevronsRight, GitFork, ListTree, Redo2, SkipBack, SkipForward, StepBack, Undo2 } from '@lucide/vue';
+import {
+  ChevronsRight,
+  GitCompareArrows,
+  GitFork,
+  ListTree,
+  Redo2,
+  SkipBack,
+  SkipForward,
+  StepBack,
+  Undo2,
+} from '@lucide/vue';
 import type { Action, ActionContext } from './action.ts';
 
 function undoTitle(verb: string, action = ''): string {
@@ -116,5 +126,16 @@ export const timeActions: readonly Action[] = [
     needs: 'fork',
     chords: ['B'],
     perform: ({ ui }) => ui.showBeside('branches'),
+  },
+  {
+    id: 'compare-branches',
+    group: 'Time',
+    title: 'Compare branches',
+    meaning: 'Shows the results of this branch and another side by side.',
+    icon: GitCompareArrows,
+    needs: 'fork',
+    blocked: ({ branches }) =>
+      branches.counterpart ? null : 'Go back and do something else first: there is one branch.',
+    perform: ({ branches }) => branches.showComparison(),
   },
 ];

@@ -17,6 +17,13 @@ export const useBranches = defineStore('branches', () => {
   /** The current branch. Its length is as of the last update. */
   const current = computed(() => list.value.find((branch) => branch.current) ?? null);
 
+  /** The branch to compare the current one with: the one that it was forked from, or else its latest fork. */
+  const counterpart = computed(() => {
+    const others = list.value.filter((branch) => !branch.current);
+    const parent = others.find(({ id }) => id === current.value?.parent);
+    return parent ?? others.findLast((one) => one.parent === current.value?.id) ?? others.at(-1) ?? null;
+  });
+
   /** Descriptions of the next undo and redo; `null` until the main process reports them. */
   const undoLabels = shallowRef<UndoLabels | null>(null);
 
@@ -31,7 +38,7 @@ export const useBranches = defineStore('branches', () => {
 
   async function switchTo(branch: Branch): Promise<void> {
     if (!branch.current)
-      await run.switchRun(`Switch to ${branch.name}`, bridge.request('branch:switch', { branch: branch.id }));
+      await run.switchRun(`Switch to “${branch.name}”`, bridge.request('branch:switch', { branch: branch.id }));
   }
 
   async function rename(branch: Branch, name: string): Promise<boolean> {
@@ -47,13 +54,13 @@ export const useBranches = defineStore('branches', () => {
 
   async function remove(branch: Branch): Promise<void> {
     const answer = await run.withErrorToast(
-      `Delete ${branch.name}`,
+      `Delete “${branch.name}”`,
       bridge.request('branch:delete', { branch: branch.id }),
     );
     if (!answer.ok) return;
     ui.toast({
       tone: 'done',
-      title: `${branch.name} was deleted`,
+      title: `The branch “${branch.name}” was deleted`,
       detail: '',
       action: { label: 'Undo', perform: () => void undo() },
     });
@@ -62,6 +69,12 @@ export const useBranches = defineStore('branches', () => {
   async function compare(a: number, b: number): Promise<Comparison | null> {
     const answer = await run.withErrorToast('Compare the branches', bridge.request('branch:compare', { a, b }));
     return answer.ok ? answer.value : null;
+  }
+
+  /** Shows a branch beside the current one, the older on the left. */
+  function showComparison(branch = counterpart.value!): void {
+    const ids = [branch.id, current.value!.id];
+    ui.open({ name: 'compare', a: Math.min(...ids), b: Math.max(...ids) });
   }
 
   /** The past place to show again once an undo or a redo has replaced the run `from`. */
@@ -111,5 +124,5 @@ export const useBranches = defineStore('branches', () => {
     },
   );
 
-  return { list, undoLabels, current, switchTo, rename, remove, compare, undo, redo };
+  return { list, undoLabels, current, counterpart, switchTo, rename, remove, compare, showComparison, undo, redo };
 });

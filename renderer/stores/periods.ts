@@ -1,11 +1,10 @@
 /** The periods of the run up to the shown moment, for Results, Story, the headline and the timeline. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { momentTexts } from '#cluster/results/period-table.ts';
+import { periodMoments } from '#cluster/results/period-moments.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
-import { placeText } from '#cluster/world/place.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { useShownPlace, type ShownPlace } from './shown-place.ts';
@@ -28,12 +27,7 @@ export const usePeriods = defineStore('periods', () => {
     return count < fetched.value.length ? fetched.value.slice(0, count) : fetched.value;
   });
 
-  /** When each shown period began: its time or, By hand, its step. */
-  const moments = computed(() =>
-    momentTexts(shown.value, 1).map((time, i) =>
-      placeText(places.record, { at: shown.value[i]!.from, seq: shown.value[i]!.actEnd }, () => time),
-    ),
-  );
+  const moments = computed(() => periodMoments(shown.value, places.record));
 
   /** A period that is over never changes, so only the latest are fetched. */
   async function periodsAt(place: ShownPlace): Promise<readonly Period[] | null> {

@@ -11,7 +11,6 @@ import IconButton from '../../components/IconButton.vue';
 import { countText } from '#view/model/moment-text.ts';
 import { useBranches } from '../../stores/branches.ts';
 import { useRun } from '../../stores/run.ts';
-import { useUi } from '../../stores/ui.ts';
 import { treeRows } from './tree.ts';
 import { useFuture } from '../../stores/future.ts';
 
@@ -23,7 +22,6 @@ const DOT_Y = 21;
 
 const run = useRun();
 const future = useFuture();
-const ui = useUi();
 const branches = useBranches();
 const editing = ref<number | null>(null);
 const draft = ref('');
@@ -74,13 +72,6 @@ async function commit(branch: Branch): Promise<void> {
   if (editing.value !== branch.id) return;
   editing.value = null;
   await branches.rename(branch, draft.value);
-}
-
-function compare(branch: Branch): void {
-  const other = branch.current
-    ? (branches.list.find(({ id }) => id === branch.parent) ?? branches.list.find(({ id }) => id !== branch.id))
-    : branches.current;
-  if (other != null) ui.open({ name: 'compare', a: other.id, b: branch.id });
 }
 </script>
 
@@ -139,7 +130,9 @@ function compare(branch: Branch): void {
           @click="branches.switchTo(branch)"
           @dblclick="edit(branch)"
         >
-          <span class="name truncate">{{ branch.name }}<span v-if="branch.current" class="now">now</span></span>
+          <span class="name truncate" :title="branch.name"
+            >{{ branch.name }}<span v-if="branch.current" class="now">now</span></span
+          >
           <span class="fact truncate small-print" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
           <span class="fact truncate small-print" :title="countsText(branch)">{{ countsText(branch) }}</span>
         </button>
@@ -157,7 +150,7 @@ function compare(branch: Branch): void {
             :label="`Compare ${branch.name}`"
             :tip="branch.current ? 'Compare it with another branch' : 'Compare it with the current branch'"
             side="left"
-            @click="compare(branch)"
+            @click="branches.showComparison(branch.current ? undefined : branch)"
           />
           <IconButton
             v-if="!branch.current"

@@ -1,16 +1,22 @@
 <script setup lang="ts">
-/** Compares two branches at the same time: first difference, state, chosen values and packet counts. */
+/** Compares two branches: their *Results* side by side, then their state and chosen values at one time. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Comparison } from '#cluster/replay/timeline.ts';
+import { periodColumns } from '#cluster/results/period-table.ts';
 import { momentText } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
+import { plural } from '#util/plural.ts';
 import UiDialog from '#renderer/components/UiDialog.vue';
 import UiSelect from '#renderer/components/UiSelect.vue';
 import { decisionsText, slotWord } from '#view/model/words.ts';
-import { countText } from '#view/model/moment-text.ts';
 import { readable } from '#protocols/kit/face/face.ts';
 import { useBranches } from '#renderer/stores/branches.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useDocumentDialog } from '#renderer/dialogs/use-document-dialog.ts';
+import BranchResults from './BranchResults.vue';
+
+/** A thousand periods would take seconds to lay out. */
+const PAGE = 100;
 
 const props = defineProps<{ a: number; b: number }>();
 const emit = defineEmits<{ close: [] }>();
@@ -21,13 +27,27 @@ const b = ref(String(props.b));
 const comparison = shallowRef<Comparison | null>(null);
 const failed = ref(false);
 let latestRequest = 0;
-const nothingMore = 'Nothing more happened by then.';
+/** The tables show `most` periods from `first` on, at first without those that both branches share. */
+const first = ref(0);
+const most = ref(PAGE);
 
 const choices = computed(() => branches.list.map(({ id, name }) => ({ value: String(id), label: name })));
+const names = computed(() => [a, b].map((id) => choices.value.find(({ value }) => value === id.value)?.label));
 const same = computed(() => a.value === b.value);
-const mostMessages = computed(() =>
-  Math.max(1, ...(comparison.value?.messages ?? []).flatMap((kind) => [kind.a, kind.b])),
+const sides = computed(() => Object.values(comparison.value?.results ?? {}));
+// Both tables have the same columns, and their bars one scale.
+const columns = computed(() =>
+  periodColumns(
+    sides.value.flatMap(({ periods }) => periods),
+    run.protocol,
+  ),
 );
+const hasLater = computed(() => sides.value.some(({ periods }) => periods.length > first.value + most.value));
+const placeText = computed(() => {
+  const { steps, at } = comparison.value!;
+  if (steps === undefined) return `at ${momentText(at)}`;
+  return steps.a === steps.b ? `after step ${steps.a}` : `after steps ${steps.a} and ${steps.b}`;
+});
 const differing = computed(() => (comparison.value?.chosen ?? []).filter((slot) => slot.a !== slot.b).length);
 
 useDocumentDialog(() => emit('close'));
@@ -43,24 +63,24 @@ watch(
     if (turn !== latestRequest) return;
     comparison.value = answer;
     failed.value = answer === null;
+    const [ofA = [], ofB = []] = sides.value.map(({ periods }) => periods);
+    const shared = ofA.findIndex((period, i) => !sameJson(period, ofB[i]));
+    first.value = Math.max(0, Math.min(shared, ofB.length - 1));
+    most.value = PAGE;
   },
   { immediate: true },
 );
 
-/** Returns the CSS width of a bar, leaving 60 px for its number. */
-function barWidth(count: number): string {
-  return `calc((100% - 60px) * ${count / mostMessages.value})`;
+function showEarlier(): void {
+  const count = Math.min(first.value, PAGE);
+  first.value -= count;
+  most.value += count;
 }
 </script>
 
 <template>
-  <UiDialog
-    title="Compare branches"
-    description="What they have in common, and how they diverge."
-    width="760px"
-    @close="emit('close')"
-  >
-    <div class="pair pickers grid-gap-3">
+  <UiDialog title="Compare branches" width="1340px" @close="emit('close')">
+    <div class="pair">
       <UiSelect v-model="a" label="First branch" :choices="choices" />
       <UiSelect v-model="b" label="Second branch" :choices="choices" />
     </div>
@@ -69,19 +89,23 @@ function barWidth(count: number): string {
       <p v-else-if="failed" class="quiet">They cannot be compared now.</p>
       <p v-else-if="comparison === null" class="quiet">Comparing…</p>
       <template v-else>
-        <p v-if="comparison.steps" class="quiet upto">
-          The first after step {{ comparison.steps.a }}, the second after step {{ comparison.steps.b }}.
-        </p>
-        <p v-else class="quiet upto">Both up to {{ momentText(comparison.at) }}, when the shorter one ends.</p>
-        <h3>The first difference</h3>
-        <p class="quiet">{{ countText(comparison.common) }} events in common; then:</p>
-        <div class="pair grid-gap-3">
-          <p class="event selectable">{{ comparison.first.a ?? nothingMore }}</p>
-          <p class="event selectable">{{ comparison.first.b ?? nothingMore }}</p>
+        <button v-if="first > 0" type="button" class="button ghost word more" @click="showEarlier">
+          Show {{ plural(Math.min(first, PAGE), 'earlier period') }}, the same in both
+        </button>
+        <div class="pair results">
+          <BranchResults
+            v-for="(results, side) in sides"
+            :key="side"
+            :aria-label="`Results of ${names[side]}`"
+            v-bind="{ results, columns, first, most }"
+          />
         </div>
+        <button v-if="hasLater" type="button" class="button ghost word more" @click="most += PAGE">
+          Show later periods
+        </button>
 
         <h3>
-          State
+          State {{ placeText }}
           <span class="quiet">{{ comparison.differences.length === 0 ? 'the same in both' : 'what differs' }}</span>
         </h3>
         <table v-if="comparison.differences.length > 0" class="facts fixed-table">
@@ -106,37 +130,8 @@ function barWidth(count: number): string {
           </tbody>
         </table>
 
-        <h3>Packets sent</h3>
-        <table class="messages fixed-table">
-          <colgroup>
-            <col class="label" />
-            <col />
-            <col />
-          </colgroup>
-          <thead class="sr-only">
-            <tr>
-              <th scope="col">Kind</th>
-              <th scope="col">First branch</th>
-              <th scope="col">Second branch</th>
-            </tr>
-          </thead>
-          <tbody>
-            <tr v-for="kind in comparison.messages" :key="kind.name">
-              <th scope="row">{{ kind.name }}</th>
-              <td>
-                <span class="count">{{ countText(kind.a) }}</span
-                ><span class="bar" :style="{ width: barWidth(kind.a) }" />
-              </td>
-              <td>
-                <span class="count">{{ countText(kind.b) }}</span
-                ><span class="bar" :style="{ width: barWidth(kind.b) }" />
-              </td>
-            </tr>
-          </tbody>
-        </table>
-
         <h3>
-          {{ decisionsText(run.protocol) }}
+          {{ decisionsText(run.protocol) }} {{ placeText }}
           <span class="quiet">{{ differing === 0 ? 'the same in both' : `different in ${differing}` }}</span>
         </h3>
         <p v-if="comparison.chosen.length === 0" class="quiet">Nothing is {{ run.face.words.chosen }} in either.</p>
@@ -174,15 +169,19 @@ function barWidth(count: number): string {
 
 <style scoped>
 .pair {
+  display: grid;
   grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-}
-
-.pickers {
-  padding-left: 92px;
+  gap: var(--space-5);
 }
 
 .result {
+  container-type: inline-size;
   min-height: 300px;
+}
+
+.results,
+.more {
+  margin-top: var(--space-2);
 }
 
 h3 {
@@ -200,21 +199,13 @@ h3 {
   text-align: center;
 }
 
-.result > .pair {
-  margin-top: var(--space-2);
-  padding-left: 92px;
-}
-
-.event {
-  padding: var(--space-2) var(--space-3);
-  border-radius: var(--radius-2);
-  background: var(--sunken);
-  font-size: var(--size-s);
-  overflow-wrap: anywhere;
-}
-
 .label {
   width: 92px;
+}
+
+/* The second branch's column begins below its results. */
+.label + col {
+  width: calc(50cqw - 80px);
 }
 
 th {
@@ -226,6 +217,7 @@ th {
 td,
 tbody th {
   height: 28px;
+  padding-right: var(--space-3);
   border-bottom: 1px solid var(--line);
 }
 
@@ -238,33 +230,5 @@ table,
 .value {
   white-space: normal;
   overflow-wrap: anywhere;
-}
-
-.upto {
-  padding-top: var(--space-4);
-}
-
-.messages td {
-  padding-right: var(--space-4);
-}
-
-.count {
-  display: inline-block;
-  width: 56px;
-}
-
-.bar {
-  display: inline-block;
-  height: 6px;
-  border-radius: 3px;
-  background: var(--accent);
-  opacity: 0.55;
-}
-
-@media (max-width: 599px) {
-  .pickers,
-  .result > .pair {
-    padding-left: 0;
-  }
 }
 </style>

@@ -8,6 +8,7 @@ import { useFindable } from '../../actions/findable.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import { onDemand } from '../../lib/on-demand.ts';
+import { useBranches } from '../../stores/branches.ts';
 import { useFiles } from '../../stores/files.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
@@ -21,6 +22,7 @@ defineProps<{ shown: boolean }>();
 
 const run = useRun();
 const ui = useUi();
+const branches = useBranches();
 const files = useFiles();
 const periods = usePeriods();
 const wantsCharts = ref(false);
@@ -60,6 +62,9 @@ useFindable(() => [
   <div class="results" role="group" aria-label="Results">
     <LowerTools
       ><div class="tools flex-row">
+        <ActionButton v-if="branches.counterpart" name="compare-branches" look="ghost" side="top" word
+          ><span>Compare<span class="article"> branches</span></span></ActionButton
+        >
         <template v-if="run.hasLeaders">
           <ActionButton name="leader-crash" look="ghost" side="top" word
             ><span>Crash <span class="article">the </span>leader</span></ActionButton

@@ -1,5 +1,6 @@
 import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import type { PackedEvents } from '../events/event-log.ts';
+import type { Period } from '../results/period.ts';
 import type { World } from '../world/world.ts';
 
 /** The kinds of timeline marks. "Next interesting event" jumps between them. */
@@ -137,28 +138,32 @@ export interface UndoLabels {
 }
 
 export interface BranchDifference {
-  /** The fact's label, such as `n3`, `Islands` or a setting. */
+  /** The fact's label, such as `n3`, `Islands` or `Network`. */
   readonly what: string;
   readonly a: string;
   readonly b: string;
 }
 
+/** What *Results* shows at the end of a branch. */
+export interface BranchResults {
+  readonly periods: readonly Period[];
+  /** When each period began, and when the branch ends: a time or, By hand, a step. */
+  readonly moments: readonly string[];
+  readonly end: string;
+}
+
 export interface Comparison {
   readonly a: number;
   readonly b: number;
-  /** The end of the shorter branch, µs. */
+  readonly results: { readonly a: BranchResults; readonly b: BranchResults };
+  /** The end of the shorter branch, µs. The state and the chosen values are compared at that time. */
   readonly at: number;
   /** The step at which each branch is compared, if both are By hand then. */
   readonly steps?: { readonly a: number; readonly b: number };
-  /** The differences at that time, other than chosen values and packets. */
+  /** The differences at that time, other than chosen values. */
   readonly differences: readonly BranchDifference[];
-  /** The number of initial events that both branches share. */
-  readonly common: number;
-  /** Each branch's first differing event as a sentence; `null` if it has no more events. */
-  readonly first: { readonly a: string | null; readonly b: string | null };
   /** The latest 200 slots chosen in either branch, ascending. */
   readonly chosen: readonly { readonly slot: number; readonly a: string | null; readonly b: string | null }[];
-  readonly messages: readonly { readonly name: string; readonly a: number; readonly b: number }[];
 }
 
 export interface RecentRun {

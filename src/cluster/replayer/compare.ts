@@ -1,17 +1,21 @@
-/** Compares two branches by executing both from their last common checkpoint to the end of the shorter one. */
-import { readEvents, type LogMark } from '../events/event-log.ts';
-import type { RunEvent } from '../events/events.ts';
+/** Compares two branches by executing both from their last common checkpoint. */
+import { readEvents } from '../events/event-log.ts';
+import type { BranchDifference, BranchResults, Comparison } from '../replay/timeline.ts';
+import { AccountCursor } from '../results/account-cursor.ts';
+import { periodMoments } from '../results/period-moments.ts';
+import { ServiceLog } from '../results/service-log.ts';
+import { faultChanges, settingChanges } from '../results/setting-changes.ts';
 import type { RunHeader } from '../setup/run.ts';
 import { differencesOf } from '../world/world-differences.ts';
 import { applyEvent, createWorld, forkWorld, type World } from '../world/world.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { momentText } from '#util/format.ts';
 import { Refusal } from '#util/refusal.ts';
 import { InlineCluster } from '../inline/inline.ts';
 import { replayTo } from '../inline/replay.ts';
-import { stepAt } from '../world/place.ts';
-import type { BranchRun, RawComparison, EventWithPacket } from './messages.ts';
+import { placeText, stepAt } from '../world/place.ts';
+import type { BranchRun } from './messages.ts';
 import type { PastCheckpoint } from './checkpoint-index.ts';
-import { eventWithPacket } from './stretch.ts';
 
 const SLOTS_MAX = 200;
 /** The event log's size: enough for the events between two reads. */
@@ -25,52 +29,6 @@ export class BranchError extends Refusal {
   }
 }
 
-class BranchReplay {
-  readonly branch: BranchRun;
-  readonly protocol: AnyProtocol;
-  readonly world: World;
-  private readonly cluster: InlineCluster;
-  private readonly steps: Generator<void, string | null>;
-  private mark: LogMark;
-  private events: Iterator<RunEvent, void> = [].values();
-  private readonly until: number;
-  private over = false;
-
-  /** @param until the time at which to stop, µs */
-  constructor(branch: BranchRun, protocol: AnyProtocol, start: PastCheckpoint | null, until: number) {
-    const options = { protocol, keepBytes: KEEP_BYTES };
-    this.branch = branch;
-    this.until = until;
-    this.protocol = protocol;
-    this.cluster =
-      start === null
-        ? new InlineCluster(branch.run.header, options)
-        : InlineCluster.resume(branch.run, start.cluster, options);
-    this.world = start === null ? createWorld(branch.run.header) : forkWorld(start.world);
-    this.mark = this.cluster.scheduler.log.mark();
-    this.steps = replayTo(this.cluster, branch.run.journal, branch.end);
-  }
-
-  /** The next event; `null` at the end. @throws BranchError */
-  next(): RunEvent | null {
-    while (!this.over) {
-      const event = this.events.next();
-      if (event.done !== true) {
-        if (event.value.at <= this.until) return event.value;
-        this.over = true;
-        break;
-      }
-      if (this.world.seq >= this.branch.end.seq) return null;
-      const { done, value: divergence } = this.steps.next();
-      if (done === true && divergence !== null) throw new BranchError(divergence);
-      const { log } = this.cluster.scheduler;
-      this.events = readEvents(log.since(this.mark)!);
-      this.mark = log.mark();
-    }
-    return null;
-  }
-}
-
 /**
  * Yields progress, 0 to 1.
  * @param start a checkpoint that both branches share; `null` to start at the beginning
@@ -81,68 +39,61 @@ export function* compareRuns(
   b: BranchRun,
   protocolOf: (header: RunHeader) => AnyProtocol,
   start: PastCheckpoint | null,
-): Generator<number, RawComparison> {
+): Generator<number, Comparison> {
   const at = Math.min(a.end.at, b.end.at);
-  const lanes = [a, b].map((one) => new BranchReplay(one, protocolOf(one.run.header), start, at));
-  const [laneA, laneB] = lanes as [BranchReplay, BranchReplay];
-  const from = start?.seq ?? 0;
-  const all = Math.max(1, a.end.seq + b.end.seq - 2 * from);
-  const share = (): number => Math.min(1, (laneA.world.seq + laneB.world.seq - 2 * from) / all);
+  const all = Math.max(1, a.end.seq + b.end.seq - 2 * (start?.seq ?? 0));
+  let done = 0;
 
-  let [nextA, nextB] = [laneA.next(), laneB.next()];
-  while (nextA !== null && nextB !== null && sameEvent(nextA, nextB)) {
-    applyEvent(laneA.world, nextA);
-    applyEvent(laneB.world, nextB);
-    if (laneA.world.seq % REPORT_EVENTS === 0) yield share();
-    [nextA, nextB] = [laneA.next(), laneB.next()];
-  }
-  const common = laneA.world.seq;
-  const first = { a: eventWithPacketOrNull(laneA, nextA), b: eventWithPacketOrNull(laneB, nextB) };
-  for (const [lane, next] of [
-    [laneA, nextA],
-    [laneB, nextB],
-  ] as const) {
-    for (let event = next; event !== null; event = lane.next()) {
-      applyEvent(lane.world, event);
-      if (lane.world.seq % REPORT_EVENTS === 0) yield share();
+  /** Returns a branch's results at its end, and its world at `at`. */
+  function* replayed({ run, end }: BranchRun): Generator<number, [BranchResults, World]> {
+    const options = { protocol: protocolOf(run.header), keepBytes: KEEP_BYTES };
+    const cluster = start ? InlineCluster.resume(run, start.cluster, options) : new InlineCluster(run.header, options);
+    const world = start ? forkWorld(start.world) : createWorld(run.header);
+    const service = start ? start.service.copy() : new ServiceLog(world);
+    const { log } = cluster.scheduler;
+    const steps = replayTo(cluster, run.journal, end);
+    let compared: World | undefined;
+    while (world.seq < end.seq) {
+      const mark = log.mark();
+      const step = steps.next();
+      if (step.done === true && step.value !== null) throw new BranchError(step.value);
+      for (const event of readEvents(log.since(mark)!)) {
+        if (event.at > at) compared ??= forkWorld(world);
+        service.take(event, world, applyEvent(world, event));
+        if (++done % REPORT_EVENTS === 0) yield Math.min(1, done / all);
+      }
     }
+    const periods = new AccountCursor(run.header, service).periods(end);
+    const results = { periods, moments: periodMoments(periods, world), end: placeText(world, end, momentText) };
+    return [results, compared ?? world];
   }
-  const differences = differencesOf(laneA.world, laneB.world);
-  const [stepA, stepB] = [stepAt(laneA.world, laneA.world.seq), stepAt(laneB.world, laneB.world.seq)];
+
+  const [[resultsA, worldA], [resultsB, worldB]] = [yield* replayed(a), yield* replayed(b)];
+  const [stepA, stepB] = [stepAt(worldA, worldA.seq), stepAt(worldB, worldB.seq)];
   return {
     a: a.id,
     b: b.id,
+    results: { a: resultsA, b: resultsB },
     at,
     ...(stepA !== null && stepB !== null && { steps: { a: stepA, b: stepB } }),
-    common,
-    first,
-    differences,
-    chosen: chosenIn(laneA, laneB),
-    messages: messagesOf(laneA, laneB),
+    differences: [...differencesOf(worldA, worldB), ...settingDifferences(worldA, worldB)],
+    chosen: chosenIn(worldA, worldB),
   };
 }
 
-function eventWithPacketOrNull(lane: BranchReplay, event: RunEvent | null): EventWithPacket | null {
-  return event === null ? null : eventWithPacket(lane.world, event);
+function settingDifferences(a: World, b: World): BranchDifference[] {
+  const changes = {
+    Network: (from: World, to: World) => faultChanges(from.network, to.network),
+    Protocol: (from: World, { config }: World) => settingChanges(from, { type: 'configure', seq: 0, at: 0, config }),
+  };
+  return Object.entries(changes).flatMap(([what, between]) => {
+    const [ofA, ofB] = [between(b, a), between(a, b)].map((list) => list.map(({ text }) => text).join(', '));
+    return ofA === ofB ? [] : { what, a: ofA!, b: ofB! };
+  });
 }
 
-function sameEvent(a: RunEvent, b: RunEvent): boolean {
-  if (a.type !== b.type || a.at !== b.at) return false;
-  if (a.type !== 'send' || b.type !== 'send') return JSON.stringify(a) === JSON.stringify(b);
-  if (a.packet !== b.packet || a.node !== b.node || a.to !== b.to || a.due !== b.due || a.kind !== b.kind) return false;
-  return a.body.length === b.body.length && a.body.every((byte, i) => byte === b.body[i]);
-}
-
-function chosenIn(a: BranchReplay, b: BranchReplay): RawComparison['chosen'] {
-  const slots = [...new Set([...a.world.chosen.keys(), ...b.world.chosen.keys()])].sort((x, y) => x - y);
-  const valueIn = (lane: BranchReplay, slot: number): string | null => lane.world.chosen.get(slot)?.value ?? null;
+function chosenIn(a: World, b: World): Comparison['chosen'] {
+  const slots = [...new Set([...a.chosen.keys(), ...b.chosen.keys()])].sort((x, y) => x - y);
+  const valueIn = (world: World, slot: number): string | null => world.chosen.get(slot)?.value ?? null;
   return slots.slice(-SLOTS_MAX).map((slot) => ({ slot, a: valueIn(a, slot), b: valueIn(b, slot) }));
-}
-
-function messagesOf(a: BranchReplay, b: BranchReplay): RawComparison['messages'] {
-  const names = [...new Set([...a.protocol.messages, ...b.protocol.messages].map(({ name }) => name))];
-  const sent = ({ protocol, world }: BranchReplay, name: string): number => {
-    return world.counters.byKind[protocol.messages.findIndex((kind) => kind.name === name)] ?? 0;
-  };
-  return names.map((name) => ({ name, a: sent(a, name), b: sent(b, name) }));
 }

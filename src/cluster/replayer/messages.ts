@@ -51,10 +51,6 @@ export type RawTimelineUpdate = Omit<TimelineUpdate, 'exactness'> & {
   readonly exactness: Omit<Exactness, 'divergence'> & { readonly divergence: RawDivergence | null };
 };
 
-export type RawComparison = Omit<Comparison, 'first'> & {
-  readonly first: { readonly a: EventWithPacket | null; readonly b: EventWithPacket | null };
-};
-
 /** The live run's progress since the last batch, sent by the router. It ends between two time slices. */
 export interface FollowBatch {
   /** The journal index of `entries[0]`. The entries may overlap those already sent. */
@@ -102,7 +98,7 @@ export interface ReplayerAnswers {
   readonly periods: readonly Period[];
   service: ServiceSeries;
   linearize: Linearization;
-  compare: RawComparison;
+  compare: Comparison;
 }
 
 export type ToReplayer =

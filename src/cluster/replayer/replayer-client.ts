@@ -13,7 +13,6 @@ import type {
   ReplayerAnswers,
   ReplayerRequest,
   LoadResult,
-  RawComparison,
   RawTimelineUpdate,
   Resumption,
   EventWithPacket,
@@ -147,10 +146,8 @@ export class ReplayerClient {
   }
 
   /** @throws ReplayerRequestError if a branch does not replay */
-  async compare(a: BranchRun, b: BranchRun, options: TaskOptions = {}): Promise<Comparison> {
-    const raw: RawComparison = await this.ask({ type: 'compare', a, b }, options);
-    const { first } = raw;
-    return { ...raw, first: { a: this.sentence(first.a, a.run.header), b: this.sentence(first.b, b.run.header) } };
+  compare(a: BranchRun, b: BranchRun, options: TaskOptions = {}): Promise<Comparison> {
+    return this.ask({ type: 'compare', a, b }, options);
   }
 
   flush(): void {

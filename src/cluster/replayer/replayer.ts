@@ -9,7 +9,7 @@ import { OverviewBuilder, type Overview } from '../events/overview.ts';
 import { firstDifference } from '../events/packed-events.ts';
 import type { NodeInspection, RunPlace, Run, RunHeader } from '../setup/run.ts';
 import type { JournalEntry } from '../commands/commands.ts';
-import type { DatedExpectation, MomentEvents, TimelineMark, TimelineMoment } from '../replay/timeline.ts';
+import type { Comparison, DatedExpectation, MomentEvents, TimelineMark, TimelineMoment } from '../replay/timeline.ts';
 import { applyEvent, applyView, createWorld, forkWorld, type World } from '../world/world.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -19,15 +19,7 @@ import { ClientHistoryChecker, type LinearizeQuery } from './clients.ts';
 import { compareRuns } from './compare.ts';
 import { JournalFacts } from './journal-facts.ts';
 import { markOf, markOfChoice, markOfCommand } from './marks.ts';
-import type {
-  BranchRun,
-  FollowBatch,
-  LoadResult,
-  RawComparison,
-  RawDivergence,
-  RawTimelineUpdate,
-  Resumption,
-} from './messages.ts';
+import type { BranchRun, FollowBatch, LoadResult, RawDivergence, RawTimelineUpdate, Resumption } from './messages.ts';
 import { commonCommands, isShared, compactWorld, CheckpointIndex, type PastCheckpoint } from './checkpoint-index.ts';
 import { isOutcomeAhead, splitPackedEvents, eventWithPacketAt } from './stretch.ts';
 import { AccountCursor } from '../results/account-cursor.ts';
@@ -212,7 +204,7 @@ export class Replayer {
   }
 
   /** Compares two branches, yielding progress from 0 to 1. @throws BranchError */
-  *compareBranches(a: BranchRun, b: BranchRun): Generator<number, RawComparison> {
+  *compareBranches(a: BranchRun, b: BranchRun): Generator<number, Comparison> {
     const { held } = this;
     let start: PastCheckpoint | null = null;
     if (held !== null && [a, b].every(({ run }) => sameHeader(held.head.scheduler.header, run.header))) {

@@ -19,7 +19,7 @@ export function isOutcomeAhead(step: PackedEvents, seq: number): boolean {
 }
 
 /** Pairs an event with its packet. `world` is the world before the event. */
-export function eventWithPacket(world: World, event: RunEvent): EventWithPacket {
+function eventWithPacket(world: World, event: RunEvent): EventWithPacket {
   return { event, packet: world.packets.get(packetOf(event)) ?? null };
 }
 

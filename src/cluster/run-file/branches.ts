@@ -5,6 +5,8 @@
 import * as z from 'zod';
 import type { JournalEntry } from '../commands/commands.ts';
 import type { RunPlace, Run } from '../setup/run.ts';
+import { runUpTo, stepAtEnd } from '../world/place.ts';
+import { momentText } from '#util/format.ts';
 import type { FileChecker } from './checker.ts';
 import { splitJournal, type SplitJournal } from './output.ts';
 import type { EntryReader } from './read-entries.ts';
@@ -17,6 +19,8 @@ export const BRANCH_NAME_MAX = 60;
 export interface SessionBranch {
   readonly id: number;
   readonly name: string;
+  /** Whether the name follows the branch's acts. If absent, it does so only in place of its `numberedName`. */
+  readonly isNamedByActs?: boolean | undefined;
   readonly parent: number | null;
   readonly forkedAt: RunPlace | null;
   /** The number of slots with a chosen value. */
@@ -38,6 +42,7 @@ export interface BranchTree {
 export const branchInfoFields = {
   id: z.int().min(1),
   name: z.string().min(1).max(BRANCH_NAME_MAX),
+  isNamedByActs: z.boolean().optional(),
   parent: z.int().min(1).nullable(),
   forkedAt: placeSchema.nullable(),
   chosen: z.int().min(0),
@@ -54,6 +59,19 @@ const otherBranchSchema = z.strictObject({
   end: placeSchema,
   digest: digestSchema.nullable().default(null),
 });
+
+type ForkedBranch = Pick<SessionBranch, 'id' | 'run' | 'forkedAt'>;
+
+/** The name of a branch whose acts are not known: `Branch 1`, or `Branch 2 at 0:12.4`. */
+export function numberedName(branch: ForkedBranch): string {
+  return `Branch ${branch.id}${branch.forkedAt === null ? '' : ` at ${forkText(branch)}`}`;
+}
+
+/** Where a fork begins: `0:12.4`, or `step 6`. */
+export function forkText({ run, forkedAt }: ForkedBranch): string {
+  const step = stepAtEnd(runUpTo(run, forkedAt!).journal);
+  return step === null ? momentText(forkedAt!.at, forkedAt!.at < 1_000_000 ? 3 : 1) : `step ${step}`;
+}
 
 export function singleBranchTree(run: Run, end: RunPlace, digest: string | null, written?: Written): BranchTree {
   return {
@@ -77,13 +95,15 @@ export function singleBranchTree(run: Run, end: RunPlace, digest: string | null,
 export function branchInfoOf({
   id,
   name,
+  isNamedByActs,
   parent,
   forkedAt,
   chosen,
   written = {},
 }: SessionBranch): z.output<typeof branchInfoSchema> {
   const hasWritten = Object.values(written).some((part) => part !== undefined);
-  return { id, name, parent, forkedAt, chosen, ...(hasWritten && { written }) };
+  const naming = isNamedByActs === undefined ? {} : { isNamedByActs };
+  return { id, name, ...naming, parent, forkedAt, chosen, ...(hasWritten && { written }) };
 }
 
 export function otherBranchesOf({ branches, front }: BranchTree): (SplitJournal & { readonly head: object })[] {

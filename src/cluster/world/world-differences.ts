@@ -4,9 +4,7 @@ import { faceOf } from '#protocols/kits.ts';
 import type { BranchDifference } from '../replay/timeline.ts';
 import type { World } from './world-types.ts';
 
-const NOTHING = '–';
-
-/** Excludes chosen values and packets, which are compared separately. */
+/** Excludes chosen values and settings, which are compared separately. */
 export function differencesOf(a: World, b: World): BranchDifference[] {
   const facts: BranchDifference[] = [];
   const add = (what: string, read: (world: World) => string): void => {
@@ -28,23 +26,5 @@ export function differencesOf(a: World, b: World): BranchDifference[] {
   });
   add('Members', ({ members, founders }) => (members?.members ?? founders).map(nameOf).join(' '));
   add('Violated checks', ({ violations }) => [...new Set(violations.map(({ check }) => check))].join(', ') || 'none');
-  for (const name of keysOf(a.network, b.network))
-    facts.push(...settings(name, fieldsOf(a.network)[name], fieldsOf(b.network)[name]));
-  facts.push(...settings('', a.config, b.config));
   return facts;
-}
-
-function settings(name: string, a: unknown, b: unknown): BranchDifference[] {
-  return keysOf(a, b).flatMap((key) => {
-    const [one, other] = [JSON.stringify(fieldsOf(a)[key]), JSON.stringify(fieldsOf(b)[key])];
-    return one === other ? [] : [{ what: `${name} ${key}`.trim(), a: one ?? NOTHING, b: other ?? NOTHING }];
-  });
-}
-
-function keysOf(a: unknown, b: unknown): string[] {
-  return [...new Set([...Object.keys(fieldsOf(a)), ...Object.keys(fieldsOf(b))])];
-}
-
-function fieldsOf(value: unknown): { readonly [key: string]: unknown } {
-  return typeof value === 'object' && value !== null ? { ...value } : {};
 }

@@ -4,11 +4,11 @@
  */
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
-import type { SessionBranch } from '#cluster/run-file/branches.ts';
+import { numberedName, type SessionBranch } from '#cluster/run-file/branches.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Branch } from '#cluster/replay/timeline.ts';
 import { runUpTo, stepAtEnd } from '#cluster/world/place.ts';
-import { momentText } from '#util/format.ts';
+import { nameByActs, type BranchAct } from './branch-names.ts';
 import type { RunSoFar } from './handles.ts';
 
 /** The limit exists because each branch keeps its commands in memory. */
@@ -28,6 +28,8 @@ export interface DeletedBranch {
 
 export class Branches {
   readonly #branches = new Map<number, StoredBranch>();
+  /** The acts of each branch that was open or compared. The others keep the name that their file has. */
+  readonly #acts = new Map<number, readonly BranchAct[]>();
   #ids = 0;
   #current: number;
 
@@ -44,6 +46,10 @@ export class Branches {
 
   get current(): StoredBranch {
     return this.get(this.#current);
+  }
+
+  get size(): number {
+    return this.#branches.size;
   }
 
   get(id: number): StoredBranch {
@@ -97,13 +103,19 @@ export class Branches {
    */
   fork(run: Run, at: RunPlace): StoredBranch {
     this.assertCanAdd();
-    const step = stepAtEnd(runUpTo(run, at).journal);
-    const name = `Branch ${this.#ids + 1} at ${step === null ? momentText(at.at, at.at < 1_000_000 ? 3 : 1) : `step ${step}`}`;
+    const name = numberedName({ id: this.#ids + 1, run, forkedAt: at });
     const inherited = run.journal.length;
     const place = { parent: this.#current, forkedAt: at, inherited };
     const branch = this.#add({ name, ...place, run, end: at, digest: null, chosen: 0 });
     this.#current = branch.id;
-    return branch;
+    this.setActs(branch.id, []);
+    return this.current;
+  }
+
+  /** @returns whether a name has changed */
+  setActs(id: number, acts: readonly BranchAct[]): boolean {
+    this.#acts.set(id, acts);
+    return this.#nameByActs();
   }
 
   assertCanAdd(): void {
@@ -118,10 +130,16 @@ export class Branches {
   }
 
   /** @returns the previous name. @throws CommandError if the ID is unknown. */
-  rename(id: number, name: string): string {
+  rename(id: number, name: string, isByActs = false): string {
     const branch = this.get(id);
-    this.#branches.set(id, { ...branch, name });
+    this.#setName(branch, name, isByActs);
+    this.#nameByActs();
     return branch.name;
+  }
+
+  isNamedByActs(id: number): boolean {
+    const branch = this.get(id);
+    return branch.isNamedByActs ?? branch.name === numberedName(branch);
   }
 
   /** Deletes a branch and moves its children to its parent. @throws CommandError if it is current or unknown. */
@@ -136,6 +154,7 @@ export class Branches {
       this.#branches.set(child.id, { ...child, parent: branch.parent });
     }
     this.#branches.delete(id);
+    this.#nameByActs();
     return { branch, children };
   }
 
@@ -147,6 +166,7 @@ export class Branches {
       const child = this.#branches.get(id);
       if (child !== undefined) this.#branches.set(id, { ...child, parent: branch.id });
     }
+    this.#nameByActs();
   }
 
   has(id: number): boolean {
@@ -168,6 +188,28 @@ export class Branches {
       .slice(inherited)
       .filter(({ scripted, command }) => scripted === undefined && command.type !== 'output');
     return id === this.#current || parent === null || own.length > 0 ? null : this.delete(id);
+  }
+
+  /** A name depends on the other branches too. @returns whether one has changed */
+  #nameByActs(): boolean {
+    const all = this.#sorted();
+    let hasChanged = false;
+    for (const [index, branch] of all.entries()) {
+      const acts = this.#acts.get(branch.id);
+      if (acts === undefined || !this.isNamedByActs(branch.id)) continue;
+      const name = nameByActs(branch, acts, all);
+      if (name === branch.name) continue;
+      all[index] = this.#setName(branch, name, true);
+      hasChanged = true;
+    }
+    return hasChanged;
+  }
+
+  #setName({ isNamedByActs: _, ...branch }: StoredBranch, name: string, isNamedByActs: boolean): StoredBranch {
+    const isImplied = isNamedByActs === (name === numberedName(branch));
+    const named = { ...branch, name, ...(!isImplied && { isNamedByActs }) };
+    this.#branches.set(branch.id, named);
+    return named;
   }
 
   #sorted(): StoredBranch[] {

@@ -445,6 +445,7 @@ export class ClusterService {
       showProblem: (problem) => this.showProblem(problem),
       show: (next) => this.#show(next),
       onLost: () => this.onLost(),
+      onRenamed: () => this.#document === document && this.#sendBranches(),
       onChange: (cause) => {
         if (this.#document !== document) return;
         onDocument(document.state);
@@ -473,8 +474,11 @@ export class ClusterService {
         if (this.#isAttached && this.#session === session) send('session', this.document.info);
       };
     session.timeline.onNews = (news) => {
-      if (this.#isAttached && this.#session === session) send('timeline', news);
+      if (this.#session !== session) return;
+      if (this.#isAttached) send('timeline', news);
+      this.document.tree.takeNews(news);
     };
+    void this.document.tree.updateName();
     if (this.#isAttached) send('session', this.document.info);
     // Send problems only after the `session` message, which clears those that the window shows.
     session.onProblem = (problem) => this.showProblem(problem);

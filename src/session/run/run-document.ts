@@ -18,7 +18,7 @@ import { RunTree, type TreeHost } from './run-tree.ts';
 import type { RunSession } from './session.ts';
 import { playText, unlessLineEnded, withSkippedAsText } from './step-editing.ts';
 
-export interface RunHost extends Pick<TreeHost, 'tasks' | 'startOf'>, Pick<DocumentOptions, 'onChange'> {
+export interface RunHost extends Pick<TreeHost, 'tasks' | 'startOf' | 'onRenamed'>, Pick<DocumentOptions, 'onChange'> {
   readonly engine: Engine;
   showProblem(problem: MainProblem): void;
   show(session: RunSession): Promise<void>;
@@ -146,6 +146,7 @@ export class RunDocument extends Document<RunContents> {
   async contents(): Promise<RunContents> {
     const session = this.#session;
     await session.waitForDecisionCount();
+    await this.tree.updateName();
     const now = await session.snapshot();
     // If a fork or a branch switch happened during the wait, the snapshot is of the wrong branch, so start again.
     if (session !== this.#session) return this.contents();

@@ -1,20 +1,22 @@
 /** Forks, switches and compares a run's branches, with undo and redo. Callers must not overlap these operations. */
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { CommandPlace } from '../contract/contract.ts';
-import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
+import { lastGiven, type Command, type JournalEntry } from '#cluster/commands/commands.ts';
 import type { Playback } from '#cluster/events/frames.ts';
 import { stepEntries } from '#cluster/world/place.ts';
 import type { BranchTree } from '#cluster/run-file/branches.ts';
 import { appliesTo, inverseOf, noteEditOf, withEdit } from '#cluster/run-file/note-edit.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { noteStepsOf, restoredNotes, type StepsDraft, type Written } from '#cluster/run-file/written.ts';
+import type { Period } from '#cluster/results/period.ts';
 import type { Run, RunPlace } from '#cluster/setup/run.ts';
 import { readOnlyReason } from '#cluster/run-file/schema.ts';
-import type { Branch, Comparison, UndoLabels } from '#cluster/replay/timeline.ts';
+import type { Branch, Comparison, MarkKind, TimelineUpdate, UndoLabels } from '#cluster/replay/timeline.ts';
 import type { Expected } from '#scenario/expect.ts';
 import { endsByHand, handLinesOf, skippedSteps } from '#scenario/trace/lines.ts';
 import { sameJson } from '#util/json.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
+import { actsOf } from './branch-names.ts';
 import { Branches, type DeletedBranch } from './branches.ts';
 import { assertSupported } from './recording.ts';
 import type { RunSoFar } from './handles.ts';
@@ -23,11 +25,16 @@ import { moveNotes, stepTextsOf } from './step-notes.ts';
 import type { TaskControl, Tasks } from '../tasks.ts';
 import { undoLabel, UndoStack, type UndoableAction, type UndoneAction } from './undo.ts';
 
+/** Marks that never stand for an act. */
+const OUTCOMES: readonly MarkKind[] = ['chosen', 'learned', 'leader'];
+
 export interface TreeHost {
   readonly tasks: Tasks;
   session(): RunSession;
   startOf(title: string, expected: Expected | null, playback: Playback): RunSessionOptions;
   install(next: RunSession): Promise<void>;
+  /** Called when a branch's acts have changed a name. */
+  onRenamed(): void;
   notes(): readonly RunNote[];
   setNotes(notes: readonly RunNote[]): void;
 }
@@ -39,6 +46,9 @@ export class RunTree {
   readonly #verdicts = new Map<number, ReplayVerdict>();
   /** Settles once the latest command is on the undo stack, or refused. */
   #lastCommand: Promise<unknown> = Promise.resolve();
+  #isOpening = false;
+  /** The number of events whose acts the current branch's name has taken in. */
+  #namedUpTo = 0;
 
   /** @param branches a saved tree whose current branch is the session's; `null` for a new tree */
   constructor(host: TreeHost, branches: Branches | null) {
@@ -111,6 +121,27 @@ export class RunTree {
   list(): Branch[] {
     this.#updateProgress();
     return this.#branches.list();
+  }
+
+  /** Updates the current branch's name if there may be a new act. Some have no mark, and some follow a command late. */
+  takeNews({ reset, marks }: TimelineUpdate): void {
+    const isGiven = (lastGiven(this.#host.session().journal)?.seq ?? -1) >= this.#namedUpTo;
+    if (reset || isGiven || marks.some(({ kind }) => !OUTCOMES.includes(kind))) void this.updateName();
+  }
+
+  /** Names the current branch by the acts that the replayer has seen. The name stays if they cannot be told. */
+  async updateName(isLeaving = false): Promise<void> {
+    const [session, id] = [this.#host.session(), this.current];
+    const end = session.timeline.progress?.end;
+    // While another branch opens, the replayer already holds that one.
+    if (end === undefined || this.#isOpening || (this.#branches.size === 1 && !isLeaving)) return;
+    this.#namedUpTo = end.seq;
+    const periods = await session.replayer.periods(end, 0).catch(() => null);
+    if (periods !== null && this.#branches.has(id)) this.#setActs(id, session, periods);
+  }
+
+  #setActs(id: number, run: Run, periods: readonly Period[]): void {
+    if (this.#branches.setActs(id, actsOf(run, periods))) this.#host.onRenamed();
   }
 
   command(command: Command, rest: readonly Command[] = []): Promise<CommandPlace> {
@@ -193,7 +224,8 @@ export class RunTree {
   }
 
   rename(id: number, name: string): void {
-    this.#undo.push({ type: 'rename', branch: id, before: this.#branches.rename(id, name) });
+    const wasByActs = this.#branches.isNamedByActs(id);
+    this.#undo.push({ type: 'rename', branch: id, before: this.#branches.rename(id, name), wasByActs });
   }
 
   delete(id: number): void {
@@ -210,9 +242,13 @@ export class RunTree {
       const { run, end } = id === branches.current.id ? now : branches.get(id);
       return { id, run, end };
     };
-    return tasks.run('Comparing branches', ({ progress, signal }) =>
-      session.replayer.compare(side(a), side(b), { onProgress: progress, signal }),
+    const [first, second] = [side(a), side(b)];
+    const comparison = await tasks.run('Comparing branches', ({ progress, signal }) =>
+      session.replayer.compare(first, second, { onProgress: progress, signal }),
     );
+    this.#setActs(a, first.run, comparison.results.a.periods);
+    this.#setActs(b, second.run, comparison.results.b.periods);
+    return comparison;
   }
 
   /** The next actions to undo and redo, as noun phrases; empty if there is none. */
@@ -264,15 +300,19 @@ export class RunTree {
     await session.pause();
     // Wait for the count of chosen slots, because it is not updated once the branch is inactive.
     await session.waitForDecisionCount();
+    await this.updateName(true);
     // Take the snapshot last, so that it includes a command that was sent just before.
     const now = await session.cluster.snapshot();
     const start = this.#host.startOf(title, expected, { ...playback, playing: false });
     let next: RunSession;
+    this.#isOpening = true;
     try {
       next = await session.openSuccessor(start, wanted, verdict, control);
     } catch (error) {
       await session.setPlayback(playback);
       throw error;
+    } finally {
+      this.#isOpening = false;
     }
     this.#updateProgress();
     this.#branches.park(now);
@@ -364,7 +404,7 @@ export class RunTree {
         branches.restore(action.deleted);
         return { action };
       case 'rename':
-        return { action, name: branches.rename(action.branch, action.before) };
+        return { action, name: branches.rename(action.branch, action.before, action.wasByActs) };
     }
   }
 

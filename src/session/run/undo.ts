@@ -19,7 +19,7 @@ export type UndoableAction =
     }
   | { readonly type: 'fork'; readonly from: number; readonly to: number; readonly isEdit?: true }
   | { readonly type: 'delete'; readonly deleted: DeletedBranch }
-  | { readonly type: 'rename'; readonly branch: number; readonly before: string }
+  | { readonly type: 'rename'; readonly branch: number; readonly before: string; readonly wasByActs?: boolean }
   /** `detour` is the branch whose own notes were edited; absent for the notes of the run. */
   | (NoteEdit & { readonly detour?: number });
 

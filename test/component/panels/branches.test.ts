@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import CompareDialog from '#renderer/panels/branches/CompareDialog.vue';
 import BranchesPanel from '#renderer/panels/branches/BranchesPanel.vue';
+import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
 import { treeRows } from '#renderer/panels/branches/tree.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import { clear, one, play, press, scene, settled, show, type TestScene } from '../support/mounting.ts';
@@ -36,10 +37,10 @@ describe('branches', () => {
     await forkAt(200);
     await forkAt(300);
     show(BranchesPanel);
-    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
+    expect(names()).toEqual(['No acts', 'No acts after 0:06.9', 'No acts after 0:08.3']);
     const current = one('[aria-current]');
     expect(current.getAttribute('aria-label')).toMatch(
-      /^Branch 3 at 0:08.3, forked at 0:\d\d\.\d, event 30\d, .* chosen, current$/,
+      /^No acts after 0:08.3, forked at 0:\d\d\.\d, event 30\d, .* chosen, current$/,
     );
     expect(document.querySelectorAll('.graph path')).toHaveLength(2);
   });
@@ -52,7 +53,7 @@ describe('branches', () => {
     await settled();
     expect(on.run.session!.branch).toBe(1);
     expect(on.run.world!.seq).toBe(seq);
-    expect(on.branches.current!.name).toBe('Branch 1');
+    expect(on.branches.current!.name).toBe('No acts');
   });
 
   it('Enter renames a branch, and Escape cancels the rename', async () => {
@@ -79,13 +80,13 @@ describe('branches', () => {
     await forkAt(200);
     await forkAt(300);
     show(BranchesPanel);
-    named('Delete Branch 2 at 0:06.9').click();
+    named('Delete No acts after 0:06.9').click();
     await settled();
-    expect(names()).toEqual(['Branch 1', 'Branch 3 at 0:08.3']);
+    expect(names()).toEqual(['No acts', 'No acts after 0:08.3']);
     on.ui.toasts.at(-1)!.action!.perform();
     await settled();
-    expect(names()).toEqual(['Branch 1', 'Branch 2 at 0:06.9', 'Branch 3 at 0:08.3']);
-    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: deletion of “Branch 2 at 0:06.9”');
+    expect(names()).toEqual(['No acts', 'No acts after 0:06.9', 'No acts after 0:08.3']);
+    expect(on.ui.toasts.at(-1)!.title).toBe('Undone: deletion of “No acts after 0:06.9”');
   });
 
   it('the current branch cannot be deleted', () => {
@@ -93,17 +94,41 @@ describe('branches', () => {
     expect(named('Delete Branch 1')).toBeNull();
   });
 
-  it('comparing two branches shows the first difference, the chosen values and the messages', SLOW, async () => {
-    await forkAt(200, 1000);
-    await on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
+  it('Results offers the comparison once there is a second branch, and it shows both results', async () => {
+    const offer = () => document.querySelector<HTMLElement>('[data-action="compare-branches"]');
+    await on.run.command({ type: 'crash', node: 1 });
+    await play(on, 5 * SECOND);
+    await on.run.command({ type: 'restart', node: 1 });
+    await play(on, 5 * SECOND);
+    const { seq } = on.run.world!;
+    await on.run.command({ type: 'crash', node: 3 });
+    await play(on, 15 * SECOND);
+    show(ResultsPanel, { shown: true });
+    await settled();
+    expect(offer()).toBeNull();
+    const rowsOf = (table: Element) => [...table.querySelectorAll('tbody')].map(({ textContent }) => textContent);
+    const firstAlone = rowsOf(one('.results table'));
+
+    on.timeline.seek(seq);
+    await settled();
+    void on.run.command({ type: 'partition', groups: [[1, 2], [3, 4], [5]] });
+    await settled();
     await play(on, 20 * SECOND);
+    const secondAlone = rowsOf(one('.results table'));
+    offer()!.click();
+    expect(on.ui.dialog).toEqual({ name: 'compare', a: 1, b: 2 });
+    expect(on.branches.list.map(({ name }) => name)).toEqual(['n3 crashed', 'Split into islands of 2, 2 and 1']);
+
     show(CompareDialog, { a: 1, b: 2 });
     await settled();
-    const { textContent } = one('[role="dialog"]');
-    expect(textContent).toMatch(/\d+ events in common/);
-    expect(textContent).toContain('the network is partitioned: n1 and n2 | n3 and n4 | n5');
-    expect(textContent).toContain('prepare');
-    const rows = [...document.querySelectorAll('table[aria-label]:not(.facts, .messages) tbody tr')];
+    const sides = () => [...document.querySelectorAll('[role="dialog"] .side')].map(rowsOf);
+    expect(sides()).toEqual([firstAlone.slice(3), secondAlone.slice(3)]);
+    expect(one('.more').textContent).toContain('3 earlier periods');
+    one('.more').click();
+    await settled();
+    expect(sides()).toEqual([firstAlone, secondAlone]);
+    expect(one('.facts').textContent).toContain('Islands');
+    const rows = [...document.querySelectorAll('.result > table[aria-label] tbody tr')];
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.some((row) => row.classList.contains('differs'))).toBe(true);
   });

@@ -110,6 +110,16 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
         await page.locator('.dialog > .close').click();
       }
 
+      await page.keyboard.type('4c');
+      await expect(page.locator('[data-action="go-live"]')).toHaveCount(0);
+      await app.advance(10);
+      await app.show('Results');
+      await expectLaidOut(person, 'the results of a second branch');
+      await page.getByRole('button', { name: /^Compare/ }).click();
+      await page.getByText('Ends at').first().waitFor();
+      await expectLaidOut(person, 'Compare branches', ['.dialog'], '.dialog');
+      await page.locator('.dialog > .close').click();
+
       await openExercise(person, 'lesson-1');
       await expectLaidOut(person, 'a lesson', ['.say', '.task-buttons']);
       await openExercise(person, 'overwrite-by-hand');

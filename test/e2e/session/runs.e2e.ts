@@ -201,8 +201,8 @@ test('a past moment can be forked, the branches switched and compared, and every
   await waitForExact(synod, forked.run);
 
   const comparison = await synod.request('branch:compare', { a: 1, b: 2 });
-  expect(comparison.common).toBeGreaterThanOrEqual(place.seq);
-  expect(comparison.first.a).toContain('n2 crashed');
+  expect(comparison.results.a.periods.at(-1)!.title).toBe('n2 crashed');
+  expect(comparison.results.b.periods.at(-1)!.title).toBe('n4 crashed');
 
   const back = await synod.request('branch:switch', { branch: 1 });
   expect(back).toMatchObject({ run: run + 2, branch: 1, playback: { playing: false } });

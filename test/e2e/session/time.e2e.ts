@@ -67,8 +67,11 @@ for (const theme of sample(['light', 'dark'] as const, 1)) {
     await expect(branches(person)).toHaveCount(2);
     await expectAccessible(person, 'two branches');
     await branches(person).first().hover();
-    await page.getByRole('button', { name: /^Compare Branch 1/ }).click();
-    await expect(page.getByRole('dialog', { name: 'Compare branches' })).toContainText('events in common');
+    await branches(person)
+      .first()
+      .getByRole('button', { name: /^Compare / })
+      .click();
+    await expect(page.getByRole('dialog', { name: 'Compare branches' })).toContainText('Ends at');
     await expectAccessible(person, 'a comparison');
     await page.keyboard.press('Escape');
     await page.keyboard.press('ControlOrMeta+l');

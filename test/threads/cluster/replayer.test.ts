@@ -151,12 +151,9 @@ describe('a live run', () => {
       { id: 2, run: now.run, end: now.end },
     ] as const;
     const compared = await replayer.compare(...branches, options);
-    expect(compared).toMatchObject({
-      a: 1,
-      b: 2,
-      first: { a: expect.any(String), b: expect.stringContaining('network') },
-    });
-    expect(compared.common).toBe(fork.end.seq);
+    expect(compared).toMatchObject({ a: 1, b: 2 });
+    expect(compared.results.b.periods).toEqual(await replayer.periods(now.end, 0));
+    expect(compared.results.a.periods).not.toEqual(compared.results.b.periods);
 
     expect(await replayer.load(was.run, was.end, { run: 3 })).toMatchObject({ ...was.end, digest: was.digest });
   });

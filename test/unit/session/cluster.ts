@@ -1,18 +1,16 @@
 /** Test doubles for the service's parts, built on the real inline engine. The test advances time. */
 import type { MessagePort } from 'node:worker_threads';
-import { sentence } from '#view/text/log.ts';
 import type { ProgressMark, JournalSession as SavedSession } from '#cluster/run-file/journal.ts';
 import type { Frame, Playback } from '#cluster/events/frames.ts';
 import { stepsToNews } from '#cluster/replay/replay.ts';
-import type { RunHeader } from '#cluster/setup/run.ts';
 import type { TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { ReplayerRequestError } from '#cluster/replayer/replayer-client.ts';
 import { Replayer as InlineReplayer, PastError } from '#cluster/replayer/replayer.ts';
-import type { FollowBatch, RawTimelineUpdate, EventWithPacket } from '#cluster/replayer/messages.ts';
+import type { FollowBatch, RawTimelineUpdate } from '#cluster/replayer/messages.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { InlineCluster, type InlineOptions } from '#cluster/inline/inline.ts';
 import type { SessionProgress } from '#session/files/session-journal.ts';
-import { protocolNamed, protocolOf } from '#protocols/kits.ts';
+import { protocolOf } from '#protocols/kits.ts';
 import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
 import type { Journal } from '#session/files/autosave.ts';
 import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from '#session/run/handles.ts';
@@ -191,7 +189,6 @@ export class TestReplayer implements ReplayerHandle {
   });
   readonly #failures: (Error | null)[];
   #port: MessagePort | null = null;
-  #header: RunHeader | null = null;
 
   /** @param failures the errors of the next loads; `null` lets a load succeed */
   constructor(failures: (Error | null)[]) {
@@ -200,7 +197,6 @@ export class TestReplayer implements ReplayerHandle {
 
   load: ReplayerHandle['load'] = async (run, end, { run: number, expectations = null, onProgress, signal }) => {
     this.loads++;
-    this.#header = run.header;
     const failure = this.#failures.shift() ?? null;
     if (failure !== null) throw failure;
     signal?.throwIfAborted();
@@ -229,10 +225,7 @@ export class TestReplayer implements ReplayerHandle {
   service: ReplayerHandle['service'] = async (place) => withReplayerErrors(() => this.#replayer.service(place));
   linearize: ReplayerHandle['linearize'] = async (question) =>
     withReplayerErrors(() => finish(this.#replayer.linearize(question)));
-  compare: ReplayerHandle['compare'] = async (a, b) => {
-    const raw = finish(this.#replayer.compareBranches(a, b));
-    return { ...raw, first: { a: this.#sentence(raw.first.a), b: this.#sentence(raw.first.b) } };
-  };
+  compare: ReplayerHandle['compare'] = async (a, b) => finish(this.#replayer.compareBranches(a, b));
 
   async close(): Promise<void> {
     this.closed = true;
@@ -247,12 +240,6 @@ export class TestReplayer implements ReplayerHandle {
   flush(): void {
     const news: RawTimelineUpdate | null = this.#replayer.takeUpdate();
     if (news !== null) this.onNews({ ...news, exactness: { ...news.exactness, divergence: null } });
-  }
-
-  #sentence(told: EventWithPacket | null): string | null {
-    if (told === null) return null;
-    const row = { event: told.event, packet: told.packet, group: 'notes' as const, nodes: [] };
-    return sentence(protocolNamed(this.#header!.protocol), row);
   }
 }
 

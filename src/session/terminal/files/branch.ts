@@ -1,3 +1,4 @@
+import { numberedName } from '#cluster/run-file/branches.ts';
 import { restoredNotes } from '#cluster/run-file/written.ts';
 import type { OpenedRun } from '#scenario/run-file.ts';
 import { UsageError } from '../options/values.ts';
@@ -11,7 +12,10 @@ export function selectBranch(file: OpenedRun, name: string | null): OpenedRun {
     name,
     branches.map((one) => one.name),
   );
-  const branch = branches.find((one) => one.name === match);
+  // A name that follows the acts can change, so the numbered one works too.
+  const branch =
+    branches.find((one) => one.name === match) ??
+    branches.find((one) => one.isNamedByActs && matchName(name, [numberedName(one), `Branch ${one.id}`]));
   if (branch === undefined) {
     const names = branches
       .slice(0, 10)

@@ -84,10 +84,10 @@ it('a stale read solves the challenge at once, and stays the grade while its bra
   expect(await scenarioWarnings()).toEqual([]);
   await on.run.fork(0);
   await play(on, 40 * SECOND);
-  expect(await card()).toMatch(/Not solved.*“Branch 1” is solved in 1 move.*Save solution/);
+  expect(await card()).toMatch(/Not solved.*“n1 and c1 cut off” is solved in 1 move.*Save solution/);
   expect(await scenarioWarnings()).toMatchObject([{ detail: expect.stringContaining('only the open branch') }]);
   await on.branches.remove(on.branches.list[0]!);
-  expect(await card()).not.toMatch(/Branch 1|Save solution/);
+  expect(await card()).not.toMatch(/cut off”|Save solution/);
   expect(await card()).toMatch(/Your best 1.*Save best/);
   expect(await gradeOfSaved(on)).toMatchObject({ outcome: 'solved', moves: 1 });
 });

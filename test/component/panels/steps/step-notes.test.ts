@@ -48,11 +48,11 @@ it('a question keeps its step in a scenario, also if an earlier version gave it 
   expect([again.notes.shown?.text, again.byHand.count]).toEqual([QUESTION, 6]);
 });
 
-it('a branch is named after its step, and does not go back to a question', async () => {
+it('a branch is named by its own step, and does not go back to a question', async () => {
   const { run, branches, byHand, notes } = await opened(WITH_QUESTION);
   await Promise.all([byHand.take({ type: 'crash', nodes: [3] }), settled()]);
   await settled();
-  expect(branches.current).toMatchObject({ name: 'Branch 2 at step 6', forkedStep: 6 });
+  expect(branches.current).toMatchObject({ name: 'n3 crashes', forkedStep: 6 });
   expect([run.past, byHand.count, notes.isAsking]).toEqual([null, 7, false]);
   expect(await branches.compare(1, 2)).toMatchObject({ steps: { a: 7, b: 7 } });
 });

@@ -81,7 +81,7 @@ test('a stale read pauses the window, and the run saved then is graded as the ca
     rmSync(folder, { recursive: true });
   }
   await card.getByRole('button', { name: 'Start again' }).click();
-  await expect(card).toContainText('“Branch 1” is solved in 1 move');
+  await expect(card).toContainText('“n1 and c1 cut off” is solved in 1 move');
 });
 
 test('a challenge explains a forbidden move and a failed attempt, and counts drags @long', async ({ person }) => {

@@ -270,7 +270,7 @@ describe('following a live run', () => {
 });
 
 describe('comparing branches', () => {
-  it('comparing branches finds the common prefix, the first difference and the message counts', () => {
+  it('comparing branches gives the results that each has alone, also from a shared checkpoint', () => {
     const real = recordRandomRun(12, 30);
     const replayer = replayerOf(real);
     const fork = replayer.checkpointAt(Math.floor(real.end.seq / 2));
@@ -280,26 +280,37 @@ describe('comparing branches', () => {
     const other = { id: 2, run: branch.run(), end: { at: branch.now, seq: branch.scheduler.log.seq } };
     const one = { id: 1, run: real.run, end: real.end };
     const compared = finish(replayer.compareBranches(one, other));
-    expect(compared).toMatchObject({ a: 1, b: 2, common: fork.end.seq, first: { b: { event: { type: 'network' } } } });
+    const alone = [one, other].map(({ run, end }) => {
+      const own = new Replayer({ protocolOf });
+      finish(own.load(run, end, 1, null));
+      return own.periods(end, 0);
+    });
+    expect([compared.results.a.periods, compared.results.b.periods]).toEqual(alone);
+    expect(alone.map((periods) => periods.some(({ act }) => /loss 100 %/i.test(act)))).toEqual([false, true]);
+    expect(replayer.periods(real.end, 0)).toEqual(alone[0]);
     const stranger = replayerOf(recordRandomRun(1));
     expect(finish(stranger.compareBranches(one, other))).toEqual(compared);
     const same = finish(replayer.compareBranches(one, { ...one, id: 3 }));
-    expect(same).toMatchObject({ common: real.end.seq, first: { a: null, b: null } });
-    const sent = real.events.filter(({ type }) => type === 'send').length;
-    expect(same.messages.reduce((sum, { a }) => sum + a, 0)).toBe(sent);
+    expect(same).toMatchObject({ differences: [], results: { a: compared.results.a, b: compared.results.a } });
     expect(() => finish(replayer.compareBranches(one, { ...one, end: { ...one.end, seq: one.end.seq + 5 } }))).toThrow(
       'diverged',
     );
   });
 
-  it('comparing branches finds where runs with different headers diverge', () => {
+  it('comparing branches plays each from its own header', () => {
     const [a, b] = [randomRun(31), randomRun(32)].map(({ header }, id) => {
       const cluster = new InlineCluster(header);
       cluster.runUntil(5_000_000);
       return { id, run: cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
     }) as [Parameters<Replayer['compareBranches']>[0], Parameters<Replayer['compareBranches']>[1]];
     const replayer = new Replayer({ protocolOf });
-    expect(finish(replayer.compareBranches(a, b)).common).toBeLessThan(Math.min(a.end.seq, b.end.seq));
+    const [both, first, second] = [
+      [a, b],
+      [a, a],
+      [b, b],
+    ].map(([x, y]) => finish(replayer.compareBranches(x, y)).results);
+    expect(both).toEqual({ a: first.a, b: second.b });
+    expect(both.a).not.toEqual(both.b);
   });
 });
 

@@ -28,11 +28,11 @@ test('a fork becomes current, is named after its time, and leaves its parent unc
   branches.fork(run(), { at: 12_449_999, seq: 600 });
   expect(branches.list()).toMatchObject([
     { id: 1, parent: null, seq: 901, at: 20_000_001, chosen: 4, current: false },
-    { id: 2, name: 'Branch 2 at 0:12.4', parent: 1, forkedAt: { at: 12_449_999, seq: 600 }, seq: 600, current: true },
+    { id: 2, name: 'No acts after 0:12.4', parent: 1, forkedAt: { at: 12_449_999, seq: 600 }, seq: 600, current: true },
   ]);
   expect(branches.get(1).run.journal).toHaveLength(1);
   branches.fork(run(), { at: 3100, seq: 4 });
-  expect(branches.current.name).toBe('Branch 3 at 0:00.003');
+  expect(branches.current.name).toBe('No acts after 0:00.003');
 });
 
 test('progress returns true only when the position or count changes', () => {
@@ -50,7 +50,7 @@ test('deleting a branch moves its children to its parent, and restoring moves th
   const deleted = branches.delete(2);
   expect(names(branches)).toEqual([
     { id: 1, name: 'Branch 1', parent: null, current: false },
-    { id: 3, name: 'Branch 3 at 0:00.000', parent: 1, current: true },
+    { id: 3, name: 'No acts after 0:00.000', parent: 1, current: true },
   ]);
   branches.restore(deleted);
   expect(names(branches)).toMatchObject([

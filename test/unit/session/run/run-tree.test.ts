@@ -148,15 +148,25 @@ describe('a branch', () => {
     await service.fork({ run: 1, seq });
     await play(3);
     const comparison = await service.compare(1, 2);
-    expect(comparison).toMatchObject({ a: 1, b: 2, first: { a: 'n1 crashed' } });
-    expect(comparison.common).toBeGreaterThanOrEqual(seq);
+    const acts = Object.values(comparison.results).map(({ periods }) => periods.at(-1)!.title);
+    expect(acts).toEqual(['n1 crashed', 'n3 crashed']);
     expect(comparison.differences).toEqual([
       { what: 'n1', a: 'down', b: 'up' },
       { what: 'n3', a: 'up', b: 'down' },
     ]);
   });
 
-  test('branches are compared up to the end of the shorter one', async () => {
+  test('differing settings are compared in words', async () => {
+    await service.fork({ run: 1, seq: 0 });
+    await service.command({ type: 'network', settings: { loss: { probability: 0.4 } } });
+    await service.command({ type: 'configure', config: { retryAfter: 8 * SECOND } });
+    expect((await service.compare(1, 2)).differences).toEqual([
+      { what: 'Network', a: 'loss 0 %', b: 'loss 40 %' },
+      { what: 'Protocol', a: 'timeout: 2 s', b: 'timeout: 8 s' },
+    ]);
+  });
+
+  test('the state is compared at the end of the shorter branch, and the results at the end of each', async () => {
     await play(1);
     const { end } = await live().snapshot();
     await service.fork({ run: 1, seq: end.seq });
@@ -164,8 +174,29 @@ describe('a branch', () => {
     live().pass(10 * SECOND);
     await service.command(crash(2));
     const comparison = await service.compare(1, 2);
-    expect(comparison).toMatchObject({ at: end.at, differences: [], first: { a: null, b: null } });
-    expect([...comparison.chosen, ...comparison.messages].filter(({ a, b }) => a !== b)).toEqual([]);
+    expect(comparison).toMatchObject({ at: end.at, differences: [] });
+    expect(comparison.results.b.periods.at(-1)!.title).toBe('n2 crashed');
+    expect(comparison.chosen.filter(({ a, b }) => a !== b)).toEqual([]);
+  });
+
+  test('a branch is named by its acts until the user names it', async () => {
+    const names = async () => (await service.snapshot()).tree.branches.map(({ name }) => name);
+    await play(1);
+    expect(await names()).toEqual(['Branch 1']);
+    await service.fork({ run: 1, seq: live().journal[0]!.seq });
+    expect(await names()).toEqual(['n1 crashed', expect.stringMatching(/^No acts after 0:0/)]);
+    await play(3);
+    expect(await names()).toEqual(['n1 crashed', 'n3 crashed']);
+    expect(branches().map(({ name }) => name)).toEqual(await names());
+
+    await service.rename(2, 'Branch 2');
+    await service.command({ type: 'propose', node: 2, value: 'tea' });
+    live().pass(SECOND);
+    expect(await names()).toEqual(['n1 crashed', 'Branch 2']);
+    await service.undo();
+    await service.undo();
+    // Undoing the proposal has forked the second branch before it.
+    expect((await names()).slice(0, 2)).toEqual(['n1 crashed', 'n2 proposed tea']);
   });
 
   test('a branch can be renamed, and deleted unless it is current', async () => {
@@ -278,8 +309,8 @@ describe('undo', () => {
       { id: 1, name: 'First' },
       { id: 2, parent: 1 },
     ]);
-    expect(await service.undo()).toBe('renaming of “Branch 1”');
-    expect(branches()).toMatchObject([{ id: 1, name: 'Branch 1' }, { id: 2 }]);
+    expect(await service.undo()).toBe('renaming of “No acts”');
+    expect(branches()).toMatchObject([{ id: 1, name: 'No acts' }, { id: 2 }]);
   });
 
   test('undo skips actions of other branches', async () => {
@@ -415,7 +446,7 @@ describe('redo', () => {
     for (const _ of [1, 2, 3]) await service.undo();
     expect(branches()).toMatchObject([{ id: 1, name: 'Branch 1', current: true }]);
     expect([await service.redo(), await digest()]).toEqual(['fork', forked]);
-    expect([await service.redo(), branches()[0]!.name]).toEqual(['renaming of “Branch 1”', 'First']);
+    expect([await service.redo(), branches()[0]!.name]).toEqual(['renaming of “n1 crashed”', 'First']);
     expect([await service.redo(), branches().map(({ id }) => id)]).toEqual(['deletion of “First”', [2]]);
   });
 });
