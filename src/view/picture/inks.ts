@@ -13,7 +13,7 @@ import { namesColour, rivalInks } from './value-palette.ts';
 
 type Packet = Pick<PacketWorld, 'kind' | 'body'>;
 /** The part of a world that knows each slot's rival values. */
-export type Rivals = Pick<World, 'attempts'> | null | undefined;
+export type Rivals = Pick<World, 'attempts' | 'chosen'> | null | undefined;
 export type PacketInks = (packet: Packet) => string;
 
 /** For packets that carry no value and belong to no term. Gossip is paler. */
@@ -23,14 +23,21 @@ const NO_CARGO: Cargo = {};
 /** For what has no value and no term. */
 export const NEUTRAL_INK = '--text-3';
 
-const inksOfSlots = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
+/** The distances of the slots on which a slot's colours depend. */
+const NEAR = [-2, -1, 1, 2];
+const inksOfSlots = new WeakMap<readonly string[], { near: readonly unknown[]; inks: ReadonlyMap<string, string> }>();
 
-/** Returns a value's colour, which differs from those of its rivals in the slot. */
+/** Returns a value's colour, which differs from those of its rivals in the slot, and of the slots beside it. */
 export function valueInk(world: Rivals, { slot, value }: SlotValue): string {
+  const knownIn = (one: number) => world?.attempts?.slots.get(one)?.values ?? world?.chosen.get(one)?.value ?? null;
+  // The key 0 holds a phase 1 that all slots share.
+  const valuesIn = (one: number): readonly string[] => (one < 1 ? [] : [knownIn(one) ?? []].flat());
   const values = world?.attempts?.slots.get(slot)?.values ?? [];
-  if (!values.includes(value)) return rivalInks([...values, value], slot).get(value)!;
-  if (!inksOfSlots.has(values)) inksOfSlots.set(values, rivalInks(values, slot));
-  return inksOfSlots.get(values)!.get(value)!;
+  if (!values.includes(value)) return rivalInks([...values, value], slot, valuesIn).get(value)!;
+  const near = NEAR.map((distance) => knownIn(slot + distance));
+  if (!inksOfSlots.get(values)?.near.every((known, i) => known === near[i]))
+    inksOfSlots.set(values, { near, inks: rivalInks(values, slot, valuesIn) });
+  return inksOfSlots.get(values)!.inks.get(value)!;
 }
 
 /** Returns the colour of a term, ballot or epoch of a log, which differs from those of the terms around it. */

@@ -57,32 +57,54 @@ export function solidOf(ink: string): { readonly fill: string; readonly text: st
 }
 
 /** The last word counts, as in `sky blue` or `x = red`. */
-function hueNamedBy(value: string): Hue | undefined {
+function colourWordIn(value: string): string | undefined {
   const words = value.toLowerCase().split(/\P{L}+/u);
-  return words.flatMap((word) => HUE_OF_WORD.get(word.replace(/^(?:dark|light)/, '')) ?? []).at(-1);
+  return words.map((word) => word.replace(/^(?:dark|light)/, '')).findLast((word) => HUE_OF_WORD.has(word));
 }
 
-export const namesColour = (value: string): boolean => hueNamedBy(value) !== undefined;
+const hueNamedBy = (value: string): Hue | undefined => HUE_OF_WORD.get(colourWordIn(value) ?? '');
+
+export const namesColour = (value: string): boolean => colourWordIn(value) !== undefined;
+
+/** Returns a slot's rival values, in the order of their appearance. */
+type ValuesIn = (slot: number) => readonly string[];
+type ValueHue = readonly [value: string, hue: Hue];
 
 /**
- * Gives up to sixteen rival values different colours. A value keeps its colour when a rival appears, unless that rival
- * names it.
- * @param values in the order of their appearance
+ * Gives up to sixteen rival values different colours, and other colours than the neighbouring slots have while any are
+ * left. A value keeps its colour when a rival or a neighbour appears, unless that names it or has no other left.
  */
-export function rivalInks(values: readonly string[], slot = 1): ReadonlyMap<string, string> {
+export function rivalInks(
+  values: readonly string[],
+  slot = 1,
+  valuesIn: ValuesIn = () => [],
+): ReadonlyMap<string, string> {
+  return new Map(huesOf(values, slot, valuesIn).map(([value, hue]) => [value, inkOf(hue)]));
+}
+
+function huesOf(values: readonly string[], slot: number, valuesIn: ValuesIn): ValueHue[] {
+  // Odd slots avoid only the colours that their neighbours name, and even slots avoid all that odd slots wear. So no
+  // colour depends on a slot that is more than two away.
+  const beside = [slot - 1, slot + 1].flatMap((other): ValueHue[] =>
+    slot % 2 === 0
+      ? huesOf(valuesIn(other), other, valuesIn)
+      : valuesIn(other).flatMap((value) => (namesColour(value) ? [[value, hueNamedBy(value)!] as const] : [])),
+  );
   const hues = new Map<string, Hue>();
-  const take = (value: string, choices: readonly Hue[]): void => {
-    const hue = choices.find((one) => ![...hues.values()].includes(one));
+  const take = (value: string, choices: readonly Hue[], avoided: readonly ValueHue[] = []): void => {
+    const hue = choices.find((one) => ![...hues, ...avoided].some(([, worn]) => worn === one));
     if (hue !== undefined && !hues.has(value)) hues.set(value, hue);
   };
-  for (const value of values)
-    take(
-      value,
-      HUES.filter((hue) => hue === value.toLowerCase()),
-    );
-  for (const value of values.filter(namesColour)) take(value, [hueNamedBy(value)!]);
-  for (const value of values) take(value, choicesFor(value, slot));
-  return new Map(values.map((value) => [value, inkOf(hues.get(value) ?? choicesFor(value, slot)[0]!)]));
+  const named = values.filter(namesColour);
+  for (const value of named) if (hueNamedBy(value) === value.toLowerCase()) take(value, [hueNamedBy(value)!]);
+  // Neighbours that use the same word for a colour both keep it.
+  for (const value of named) {
+    const [word, hue] = [colourWordIn(value), hueNamedBy(value)!];
+    take(value, [hue], word === hue ? [] : beside.filter(([other]) => colourWordIn(other) !== word));
+  }
+  for (const value of values) if (!hues.has(value)) take(value, choicesFor(value, slot), beside);
+  for (const value of values) if (!hues.has(value)) take(value, choicesFor(value, slot));
+  return values.map((value) => [value, hues.get(value) ?? choicesFor(value, slot)[0]!]);
 }
 
 function choicesFor(value: string, slot: number): Hue[] {

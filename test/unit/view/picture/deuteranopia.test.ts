@@ -1,6 +1,8 @@
+import * as fc from '#test/support/properties.ts';
 import { expect, it } from 'vitest';
 import { demoValue } from '#cluster/client/demo-values.ts';
 import { VALUES } from '#protocols/paxos/practice/acceptors.ts';
+import { breadth } from '#test/support/breadth.ts';
 import { ciede2000, confusedPairs } from '#test/support/deuteranopia.ts';
 import { NEUTRAL_INK, outcomeInk, valueInk } from '#view/picture/inks.ts';
 import { hueOfRound } from '#view/picture/term-palette.ts';
@@ -35,6 +37,41 @@ it('a user’s value differs from the client’s values in the neighbouring slot
         const inks = [valueInk(null, { slot, value }), valueInk(null, { slot: slot + 1, value: other })];
         expect(confusedPairs(inks)).toEqual([]);
       }
+});
+
+it('all sixteen colours of values differ with deuteranopia', () => {
+  const inks = new Set(inksOf([...'ABCDEFGHIJKLMNOP']));
+  expect([inks.size, confusedPairs([...inks])]).toEqual([16, []]);
+});
+
+const COLOURS = ['red', 'orange', 'green', 'pink', 'purple', 'cyan', 'grey'];
+const SHADES = ['ruby', 'crimson', 'amber', 'jade', 'moss', 'plum', 'rose', 'aqua'];
+
+/** A world that has these rivals in the slots from 1. */
+const worldWith = (slots: readonly (readonly string[])[]) =>
+  ({ chosen: new Map(), attempts: { slots: new Map(slots.map((values, i) => [i + 1, { values }])) } }) as never;
+
+it('any rivals and neighbours differ with deuteranopia, and a colour’s own name keeps it', () => {
+  const value = fc.oneof(fc.stringMatching(/^\d{1,3}$/), fc.constantFrom(...COLOURS, ...SHADES, 'otter', 'heron'));
+  fc.assert(
+    fc.property(fc.array(fc.uniqueArray(value, { maxLength: 5 }), { minLength: 2, maxLength: 6 }), (slots) => {
+      const world = worldWith(slots);
+      const worn = slots.map((values, i) => values.map((value) => [value, valueInk(world, { slot: i + 1, value })]));
+      for (const [i, own] of worn.entries()) {
+        const before = (worn[i - 1] ?? []).filter(([value]) => !slots[i]!.includes(value!));
+        expect(confusedPairs([...before, ...own].map(([, ink]) => ink!))).toEqual([]);
+        for (const [value, ink] of own) if (COLOURS.includes(value!)) expect(ink).toBe(`--value-${value}`);
+      }
+    }),
+    { numRuns: breadth(150, 5000) },
+  );
+});
+
+it('a value gives way when a neighbour names its colour, also one that is only known as chosen', () => {
+  const [values, own] = [['X'], { slot: 1, value: 'X' }];
+  const chosen = { attempts: null, chosen: new Map([[2, { value: 'green' }]]) } as never;
+  const worlds = [worldWith([values]), worldWith([values, ['red']]), worldWith([values, ['green']]), chosen];
+  expect(worlds.map((world) => valueInk(world, own).slice('--value-'.length)).join(' ')).toBe('green green cyan cyan');
 });
 
 it('any two terms differ with deuteranopia, also from having none', () => {
