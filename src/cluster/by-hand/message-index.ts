@@ -101,9 +101,10 @@ export class MessageIndex {
     return highest;
   }
 
-  /** @param except the label of messages that do not count */
-  countTo(node: NodeId, except?: string): number {
-    return this.lanes.reduce((sum, { to, label, all }) => sum + (to === node && label !== except ? all.length : 0), 0);
+  /** Counts the messages after packet number `after`. @param except the label of messages that do not count */
+  countTo(node: NodeId, after: number, except?: string): number {
+    const lanes = this.lanes.filter(({ to, label }) => to === node && label !== except);
+    return lanes.reduce((sum, { all }) => sum + all.length - countUpTo(all, after, numberOf), 0);
   }
 
   /** The highest packet number; 0 without messages. */

@@ -2,27 +2,51 @@
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { forgetsSessions } from '#protocols/log-service/broken-rules.ts';
 import { operationIn } from '#protocols/log-service/command.ts';
+import { SESSIONS_MAX } from '#protocols/log-service/database/sessions.ts';
+import { itemAt, sharedListOf, withInserted } from '#util/shared-list.ts';
 import type { RunHeader } from '../setup/run.ts';
 import type { ChosenWorld, World } from './world-types.ts';
 
-/**
- * Returns the name of the request that an entry holds, such as `c1.1003#4`. Returns null for any other entry, and in a
- * run that may apply a request twice.
- */
-export function requestIn(run: Pick<RunHeader, 'protocol' | 'mutant'>, value: string): string | null {
+/** Returns the request that an entry holds. Returns null for any other entry, and in a run that may apply one twice. */
+function requestIn(run: Pick<RunHeader, 'protocol' | 'mutant'>, value: string): ReturnType<typeof operationIn> {
   const protocol = protocolNamed(run.protocol);
-  const operation = protocol.leaders ? operationIn(value) : null;
-  if (operation === null || faceOf(protocol).isOpaque || forgetsSessions(run.mutant)) return null;
-  return `${operation.session}#${operation.sequence}`;
+  return !protocol.leaders || faceOf(protocol).isOpaque || forgetsSessions(run.mutant) ? null : operationIn(value);
 }
 
 /** Marks the repeats among the slots that hold a newly chosen value. The new slot need not be the last of them. */
 export function markRepeats(world: World, { value }: ChosenWorld): void {
-  if (requestIn(world, value) === null) return;
+  const request = requestIn(world, value);
+  if (request === null) return;
   const copies: ChosenWorld[] = [];
   for (const other of world.chosen.values()) if (other.value === value) copies.push(other);
-  const repeats = Math.min(...copies.map((copy) => copy.repeats ?? copy.slot));
+  const evicted = findRequest(world, request).first ?? Infinity;
+  const repeats = Math.min(evicted, ...copies.map((copy) => copy.repeats ?? copy.slot));
   for (const copy of copies) if (copy.slot > repeats) world.chosen.set(copy.slot, { ...copy, repeats });
+}
+
+/** Remembers the slot of a request that the world evicts, because a delayed copy can be chosen at any later time. */
+export function keepFirstSlot(world: World, { slot, value, repeats }: ChosenWorld): void {
+  const request = repeats === undefined ? requestIn(world, value) : null;
+  if (request === null) return;
+  const { firstSlots } = world;
+  const { list, at } = findRequest(world, request);
+  // As in the service, the session that was used longest ago is forgotten.
+  firstSlots.delete(request.session);
+  firstSlots.set(request.session, withInserted(withInserted(list, at, slot), at, request.sequence));
+  if (firstSlots.size > SESSIONS_MAX) firstSlots.delete(firstSlots.keys().next().value!);
+}
+
+/** Searches a session's evicted requests. `at` is where the request is, or belongs. */
+function findRequest({ firstSlots }: World, { session, sequence }: { session: string; sequence: number }) {
+  const list = firstSlots.get(session) ?? sharedListOf<number>([]);
+  let [low, high] = [0, list.length / 2];
+  // Most requests are later than all that are evicted.
+  for (let middle = high - 1; low < high; middle = (low + high) >> 1) {
+    if (itemAt(list, 2 * middle)! < sequence) low = middle + 1;
+    else high = middle;
+  }
+  const at = 2 * low;
+  return { list, at, first: at < list.length && itemAt(list, at) === sequence ? itemAt(list, at + 1) : undefined };
 }
 
 /** Returns the repeat that a slot's decision has brought about: the slot itself, or a later one that was decided first. */

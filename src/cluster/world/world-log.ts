@@ -1,5 +1,5 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { markRepeats } from './repeats.ts';
+import { keepFirstSlot, markRepeats } from './repeats.ts';
 import { takeSlotPackets } from './slot-packets.ts';
 import { readerOf } from './votes.ts';
 import { keepDecision } from './user-request.ts';
@@ -205,6 +205,7 @@ function evictChosen(world: World): void {
   for (const chosen of world.chosen.values()) {
     if (chosen.conflict !== null) continue;
     keepDecision(world, chosen);
+    keepFirstSlot(world, chosen);
     world.chosen.delete(chosen.slot);
     world.forgottenUpTo = Math.max(world.forgottenUpTo, chosen.slot);
     return;

@@ -1,3 +1,4 @@
+import type { SharedList } from '#util/shared-list.ts';
 import type { Cargo } from '#protocols/kit/face/cargo.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
@@ -285,6 +286,8 @@ export interface World {
   byHand: boolean;
   /** The events that entered By hand, each with the number of the one that left it. Replaced rather than mutated. */
   handSpans: readonly (EventPlace & { readonly end: number | null })[];
+  /** The nodes sent the packets up to this number as they started, before the first step of a trace. */
+  openingPackets: number;
   /** Every step played By hand so far. The array is replaced rather than mutated. */
   steps: readonly PlayedStep[];
   openStep: OpenStep | null;
@@ -314,6 +317,8 @@ export interface World {
   chosenCount: number;
   /** The highest evicted slot. Slots up to it are never added again. */
   forgottenUpTo: number;
+  /** The evicted requests of each session: their numbers in ascending order, each followed by its first slot. */
+  readonly firstSlots: Map<string, SharedList<number>>;
   /** The latest terms, in order of their start. */
   terms: readonly Term[];
   /** The packet and chosen counts at the start of the latest term, and the first slot chosen since. */

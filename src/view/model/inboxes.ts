@@ -32,6 +32,7 @@ export interface Inbox {
 /** Returns the inboxes that hold anything, by node. @param hidden the kinds of message that count as gossip */
 export function inboxesOf(words: MessageWords, world: World, hidden: ReadonlySet<number>): Inbox[] {
   const packets = [...world.packets.values()].sort((a, b) => b.packet - a.packet);
+  const isGossip = ({ kind, packet }: InboxMessage): boolean => hidden.has(kind) || packet <= world.openingPackets;
   return [...world.nodes.values()]
     .sort((a, b) => a.node - b.node)
     .map(({ node, up, timers }) => {
@@ -45,8 +46,8 @@ export function inboxesOf(words: MessageWords, world: World, hidden: ReadonlySet
         }));
       return {
         node,
-        messages: waiting.filter(({ kind }) => !hidden.has(kind)),
-        gossip: waiting.filter(({ kind }) => hidden.has(kind)),
+        messages: waiting.filter((one) => !isGossip(one)),
+        gossip: waiting.filter(isGossip),
         timers: [...(up ? timers.keys() : [])].map((name) => ({ name, text: words.protocol.describeTimer(name) })),
       };
     })

@@ -72,9 +72,26 @@ describe.each(['multipaxos', 'raft', 'zab'])('in %s', (protocol) => {
       expect(told.reduce((sum, count) => sum + count)).toBe(all.length);
       found += marked.length;
     }
-    // A new leader of ZAB applies its whole history before it takes a request, so it knows a retry.
+    // A new leader of ZAB applies its whole history before it takes a request, so it knows the latest retry.
     if (protocol !== 'zab') expect(found).toBeGreaterThan(0);
   });
+});
+
+it.each(['multipaxos', 'raft', 'zab'])('in %s, a request that arrives long after its retry is a repeat', (protocol) => {
+  const config = { load: { sessions: 1, transactions: 100 } };
+  const { header } = runOf(
+    JSON.stringify({ synod: 1, title: 'Late', protocol, seed: 1, nodes: 3, clients: 1, config }),
+  );
+  const cluster = new InlineCluster(header, { observe: true });
+  cluster.runUntil(20 * SECOND);
+  const start = replayed(header, cluster).world;
+  const link = { type: 'link', from: Math.max(...start.nodes.keys()), to: start.terms.at(-1)!.node } as const;
+  cluster.command({ ...link, settings: { latency: { distribution: 'constant', min: 40 * SECOND } } });
+  cluster.runUntil(90 * SECOND);
+  const { world } = replayed(header, cluster);
+  const repeats = [...repeatsBy(cluster)];
+  expect(repeats).not.toEqual([]);
+  expect(repeats.map(([slot]) => [slot, repeatOf(world, slot)])).toEqual(repeats);
 });
 
 it('a mutant that applies a retry twice shows no repeat, and no ID twice', SLOW, () => {

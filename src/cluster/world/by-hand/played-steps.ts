@@ -66,6 +66,7 @@ export function followSteps(world: World, event: RunEvent): void {
       world.answers = withSave(protocol, world.answers, event.node, event.records);
       break;
     case 'send':
+      if (event.at === 0 && world.steps.length + world.requests.size === 0) world.openingPackets = event.packet;
       world.answers = withMessage(
         protocol,
         world.answers,

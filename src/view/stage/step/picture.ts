@@ -87,9 +87,9 @@ export function stepPicture(world: World, layout: StageLayout, cards: readonly N
     [...discs.values()],
     cards.flatMap((card) => wordRects(card, layout)),
   );
-  // Learners ask around as soon as they start, which is no part of a trace.
-  const gossip = faceIn(world).gossip?.kind;
-  const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: messagesIn(world).countTo(node, gossip) }));
+  // What nodes send as they start, and what learners ask around, is no part of a trace.
+  const countAt = (node: NodeId) => messagesIn(world).countTo(node, world.openingPackets, faceIn(world).gossip?.kind);
+  const waiting = [...discs].map(([node, disc]) => ({ node, disc, count: countAt(node) }));
   // Where room is short, the empty counts, which are hidden, choose last.
   if (layout.width < NARROW_STAGE) waiting.sort((a, b) => Number(a.count === 0) - Number(b.count === 0));
   const counts = waiting.map(({ node, disc, count }) => ({

@@ -160,6 +160,16 @@ it('nothing waits before the first step', async () => {
   expect(new Set(texts('.waiting'))).toEqual(new Set(['0 waiting']));
 });
 
+it.each(['multipaxos', 'raft', 'zab'])('nor does anything in %s, whose first messages are folded', async (protocol) => {
+  await open('', `{ synod: 1, title: Start, protocol: ${protocol}, nodes: 3, trace: [n3 is elected by n2] }`);
+  await press('Home');
+  expect(new Set(texts('.waiting'))).toEqual(new Set(['0 waiting']));
+  one('[aria-label="0 waiting at n1"]').click();
+  await settled();
+  expect(texts('.inbox .text')).toEqual([]);
+  if (protocol === 'zab') expect(texts('.inbox .fold')).toContain('2 gossip');
+});
+
 it('a count lists its messages newest first, and folds those of outdated ranks', async () => {
   await open();
   one('[aria-label="4 waiting at C"]').click();

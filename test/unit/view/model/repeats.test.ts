@@ -45,6 +45,16 @@ it('a repeat outlives the record of its first slot', () => {
   expect([world.chosen.has(1), repeatOf(world, 2)]).toEqual([false, 1]);
 });
 
+it('a repeat is marked however long after its first slot, also when its session has moved on', () => {
+  const put = (session: number, sequence: number) => `c1.${session}#${sequence} put x = 1`;
+  const last = CHOSEN_KEPT_MAX + 200;
+  const world = worldOf();
+  for (let slot = 1; slot <= last; slot++) choose(world, [slot, put(slot % 2, slot)]);
+  const late = [put(1, 1), put(0, 88), put(1, 199), put(1, 88), put(2, 1), put(1, 1)];
+  const later = choose(forkWorld(world), ...late.map((value, i): [number, string] => [last + 1 + i, value]));
+  expect(repeatsIn(later).slice(-late.length)).toEqual([1, 88, 199, null, null, 1]);
+});
+
 it('nothing repeats a slot in which two values are chosen', () => {
   expect(repeatsIn(choose(worldOf(), [1, BEGIN], [2, BEGIN], [1, 'no-op']))).toEqual([null, null]);
 });
