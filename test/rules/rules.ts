@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { discs } from './architecture/discs.ts';
 import { events } from './architecture/events.ts';
 import { exactness } from './architecture/exactness.ts';
 import { nodes } from './architecture/nodes.ts';
@@ -31,7 +32,7 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The name of each rule starts with that of its table. */
 export const rules: readonly Rule[] = Object.entries({
-  architecture: { ...nodes, ...scheduler, ...events, ...exactness, ...threads, ...programs, ...window },
+  architecture: { ...nodes, ...scheduler, ...events, ...exactness, ...threads, ...programs, ...window, ...discs },
   paxos,
   multipaxos: { ...agreement, ...elections, ...reads, ...members, ...sessions },
   raft,

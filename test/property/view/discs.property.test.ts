@@ -61,7 +61,7 @@ describe.each(protocols.map(({ name }) => name))('the discs, ribbons and strip o
   };
 
   for (const run of runs)
-    it(`equal an independent count in ${run.name}`, slowUnless(QUICK.includes(run.name)), () => {
+    it.each([run.name])('equal an independent count in %s', slowUnless(QUICK.includes(run.name)), () => {
       expect([...auditOf(run).refuted.values()]).toEqual([]);
     });
 
