@@ -4,6 +4,7 @@ import type { World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { entryInk, NEUTRAL_INK, outcomeInk, termInk, valueInk } from '#view/picture/inks.ts';
 import { faceIn } from '../../model/cluster.ts';
+import { learnedBy } from '../../model/holdings.ts';
 import { repeatOf } from '../../model/repeats.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
@@ -102,11 +103,11 @@ export function foldContents(source: CellSource, from: number, to: number): Colu
     if (last < from || to <= row.snapshot) return null;
     const fold = { state: 'folded', rank: '', label: last < to ? `… ${last}` : '…' } as const;
     if (!hasLog(world)) {
-      const has = (slot: number): boolean =>
-        slot >= from && slot <= to && (row.slots.has(slot) || learnedBy(world, row, slot) !== undefined);
+      const knows = (slot: number): boolean => knownIn(world, row, slot) !== null;
+      const has = (slot: number): boolean => slot >= from && slot <= to && (row.slots.has(slot) || knows(slot));
       if (from > world.forgottenUpTo && ![...row.slots.keys(), ...world.chosen.keys()].some(has)) return null;
       let slot = Math.max(from, world.forgottenUpTo + 1);
-      while (slot <= last && learnedBy(world, row, slot) !== undefined) slot++;
+      while (slot <= last && knows(slot)) slot++;
       return { ...fold, hue: NEUTRAL_INK, isOutlined: slot <= last };
     }
     const [a, b] = [from, last].map((slot) => logCell(world, row, slot)?.rank);
@@ -160,20 +161,16 @@ function entryCells({ world, rows, withholds }: CellSource, slot: number): (Cell
   });
 }
 
-/** Returns the value that a server has learned in a slot that is decided on its own. */
-export function learnedBy(world: World, { node, slots }: ServerRow, slot: number): string | undefined {
-  if (slots.has(slot)) return slots.get(slot)!.chosen?.value;
-  const chosen = world.chosen.get(slot);
-  if (!chosen?.knownTo.has(node)) return undefined;
-  return chosen.mistaken?.includes(node) ? chosen.conflict?.value : chosen.value;
-}
+/** The row of a server that is down shows its disk, which may hold an outcome. */
+const knownIn = (world: World, { node, up, slots }: ServerRow, slot: number): string | null =>
+  up ? learnedBy(world, world.nodes.get(node)!, slot) : (slots.get(slot)?.chosen?.value ?? null);
 
 /** @param heading the values in the column's heading, which a cell need not repeat */
 function instanceCell(source: CellSource, row: ServerRow, slot: number, heading: readonly string[]): Cell | null {
   const { world } = source;
   const face = faceIn(world);
-  const learned = learnedBy(world, row, slot);
-  if (learned !== undefined) {
+  const learned = knownIn(world, row, slot);
+  if (learned !== null) {
     const { value, fate } = face.outcome?.(learned) ?? { value: learned, fate: 'learned' };
     const cell = { hue: decidedInk(world, slot, learned), state: 'learned', isOutlined: false, rank: '' } as const;
     if (heading.length === 1 && heading[0] === learned) return { ...cell, label: fate };

@@ -4,8 +4,9 @@ import { learns } from '#protocols/kit/face/face.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { chosenEntry } from '../../model/entries.ts';
 import type { ServerRow } from '../../model/server-rows.ts';
+import { learnedBy } from '../../model/holdings.ts';
 import { rolesOf } from '../../model/voters.ts';
-import { hasLog, learnedBy } from './cells.ts';
+import { hasLog } from './cells.ts';
 
 /** Returns the first slot in which a log's entry differs from another log's, or from the chosen one; else `null`. */
 export function divergence(world: World, rows: readonly ServerRow[]): number | null {
@@ -44,6 +45,7 @@ export function firstMissing(world: World, row: ServerRow): number {
   }
   if (!row.up || !learns(face, rolesOf(world, row.node))) return row.highest + 1;
   let first = views.find(({ chosen }) => chosen === null)?.slot ?? row.highest + 1;
-  for (const slot of world.chosen.keys()) if (slot < first && learnedBy(world, row, slot) === undefined) first = slot;
+  const node = world.nodes.get(row.node)!;
+  for (const slot of world.chosen.keys()) if (slot < first && learnedBy(world, node, slot) === null) first = slot;
   return first;
 }
