@@ -16,24 +16,29 @@ const members = useMembers();
 const card = useTemplateRef<{ readonly element: HTMLElement | null }>('card');
 const column = useTemplateRef<HTMLElement>('column');
 const isDocked = computed(() => members.supportsChanges && ui.membersShown);
-/** A presentation with notes keeps a column free for them throughout, so that the islands stay in place. */
-const hasColumn = computed(() => ui.isPresentation && notes.list.length > 0 && !isDocked.value);
-useCardBounds('column', column);
+/** A presentation with notes keeps a place free for them throughout, so that the islands stay in place. */
+const hasColumn = computed(() => ui.isPresentation && notes.list.length > 0);
+useCardBounds(
+  'column',
+  computed(() => (hasColumn.value ? column.value : null)),
+  [isDocked],
+);
 useCardBounds(
   'note',
-  computed(() => card.value?.element ?? null),
-  [() => ui.presenting, () => byHand.active, hasColumn],
+  computed(() => (hasColumn.value ? null : (card.value?.element ?? null))),
+  [() => ui.presenting, () => byHand.active],
 );
 </script>
 
 <template>
-  <NoteCard
-    ref="card"
-    :notes="notes"
-    :class="{ presenting: ui.presenting, beside: byHand.active || hasColumn, docked: isDocked }"
-  />
-  <div v-if="hasColumn" ref="column" class="column" />
-  <VoteTally :is-beside="hasColumn && notes.shown === null" />
+  <div ref="column" :class="[hasColumn ? 'column' : 'loose', { docked: isDocked }]">
+    <NoteCard
+      ref="card"
+      :notes="notes"
+      :class="{ presenting: ui.presenting, beside: byHand.active || hasColumn, docked: isDocked }"
+    />
+    <VoteTally :is-beside="hasColumn" />
+  </div>
 </template>
 
 <style scoped>
@@ -95,13 +100,6 @@ useCardBounds(
 
 /* The labels of a step's arrows need the stage's whole height. */
 @container (min-width: 900px) {
-  .column {
-    position: absolute;
-    inset: 0 24px 0 auto;
-    width: 24%;
-    pointer-events: none;
-  }
-
   .note.beside:not(.docked) {
     inset: 94px 24px 40px auto;
     grid-template-columns: minmax(0, 1fr);
@@ -112,15 +110,50 @@ useCardBounds(
     overflow-y: auto;
     transform: none;
   }
+}
 
+.note.docked {
+  max-width: min(560px, calc(100% - 156px));
+}
+
+.loose {
+  display: contents;
+}
+
+.column {
+  position: absolute;
+  z-index: var(--layer-drawer);
+  inset: 0 24px 0 auto;
+  display: flex;
+  flex-direction: column;
+  gap: var(--space-2);
+  justify-content: center;
+  width: max(24%, 190px);
+  padding-block: min(94px, 22cqh) min(40px, 8cqh);
+  pointer-events: none;
+}
+
+.column.docked {
+  right: 78px;
+}
+
+.column > section.note[role] {
+  position: static;
+  grid-template-columns: minmax(0, 1fr);
+  width: auto;
+  max-width: none;
+  max-height: none;
+  margin: 0;
+  overflow-y: auto;
+  transform: none;
+  pointer-events: auto;
+}
+
+@container (min-width: 560px) and (min-height: 340px) {
   .beside.presenting :deep(.text) {
     font-size: 17px;
     line-height: 23px;
   }
-}
-
-.docked {
-  max-width: min(560px, calc(100% - 156px));
 }
 
 /* On a narrow stage, the note takes the headline's place, and leaves room for a row of nodes. */
@@ -136,6 +169,14 @@ useCardBounds(
     box-shadow: 0 0 0 1px var(--line-strong);
     overflow-y: auto;
     transform: none;
+  }
+
+  .column {
+    inset: 4px 8px auto;
+    justify-content: start;
+    width: auto;
+    height: 38%;
+    padding: 0;
   }
 
   section.note.docked {

@@ -16,7 +16,9 @@ const props = defineProps<{
 const notes = useNotes();
 const ui = useUi();
 const most = computed(() => Math.max(1, ...(notes.tally?.votes ?? [])));
-useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting, () => props.isBeside]);
+const card = useTemplateRef<HTMLElement>('card');
+const bounded = computed(() => (props.isBeside ? null : card.value));
+useCardBounds('tally', bounded, [() => ui.presenting]);
 </script>
 
 <template>
@@ -64,12 +66,11 @@ useCardBounds('tally', useTemplateRef<HTMLElement>('card'), [() => ui.presenting
   line-height: 1.35;
 }
 
-@container (min-width: 900px) {
-  .beside {
-    right: 24px;
-    left: auto;
-    width: 24%;
-  }
+.beside {
+  position: static;
+  width: auto;
+  max-height: none;
+  pointer-events: auto;
 }
 
 b,

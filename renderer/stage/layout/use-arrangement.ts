@@ -81,8 +81,7 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
       hasNoPlates: ui.compact && width < NARROW_STAGE && height < PLATES_FROM,
       fullWidth: run.world?.byHand ? room.value.right - room.value.left : undefined,
     };
-    // The column of the notes comes first, so that a note within it moves nothing.
-    const cards = [stage.cards.get('column') ?? [], [...stage.cards.values()]].flat();
+    const cards = [...stage.cards.values()];
     const found = layOutAroundCards(cards, request);
     const hasNewIsland = parted.some((nodes) => memory?.islands[islandKey(nodes)] === undefined);
     // Centre the islands if a command created them instead of a drag, because they would otherwise all move to one
