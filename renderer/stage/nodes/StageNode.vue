@@ -6,6 +6,7 @@ import { isClient } from '#protocols/kit/protocol.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
+import type { Point } from '#view/stage/layout/geometry.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
 
@@ -13,6 +14,8 @@ const props = defineProps<{
   card: NodeCard;
   look: NodeLook;
   side: Side;
+  /** The place of a small disc's second tag. */
+  spare?: Point | undefined;
   selected: boolean;
   together: boolean;
   /** Whether the node is hovered, here or in another view. */
@@ -22,7 +25,7 @@ const props = defineProps<{
   quorums: string;
 }>();
 
-const figure = computed(() => figureOf(props.card, props.look));
+const figure = computed(() => figureOf(props.card, props.look, props.spare));
 const colours = computed(() => {
   const { disc, proposalInk } = props.card;
   const { fill, text } = solidOf(disc.ink || '--text-3');
@@ -116,10 +119,10 @@ const faultIcons = { frozen: Snowflake, saving: Hourglass };
       <i v-for="phase in quorums" :key="phase" :class="`phase${phase}`">{{ phase }}</i>
     </span>
     <span
-      v-for="{ text, tone, y } in figure.tags"
-      :key="y"
+      v-for="({ text, tone, x, y }, i) in figure.tags"
+      :key="i"
       class="worn"
-      :style="{ marginTop: `${y}px` }"
+      :style="{ marginLeft: `${x}px`, marginTop: `${y}px` }"
       :data-tone="tone"
       dir="auto"
       >{{ text }}</span

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { expectAccessible } from '../accessible.ts';
+import { LAPTOP } from '../app.ts';
 import { expect, test } from '../fixtures.ts';
 import { turnWheel } from '../gestures.ts';
 
@@ -82,33 +83,45 @@ test('a long trace draws its steps as they come into sight, and stays where it i
   await expect(step(1)).toBeInViewport();
 });
 
-test('the nodes stay in place while notes and votes come and go @slow', async ({ person }, info) => {
-  const { app, page } = person;
-  const file = info.outputPath('notes.yaml');
-  const trace = ['n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1', 'n3 crashes'];
-  const notes = [
-    { step: 1, text: 'A remark.' },
-    { step: 2, text: 'Is red chosen?', answers: ['Yes', 'No'] },
-  ];
-  writeFileSync(file, JSON.stringify({ synod: 1, title: 'Notes', protocol: 'paxos', nodes: 5, trace, notes }));
-  await person.begin({ seed: 1 });
-  await app.chooseFile(file);
-  await app.request('run:open', undefined);
-  await expect(page.getByText('Is red chosen?')).toBeVisible();
-  await person.presenting(async () => {
-    await page.keyboard.press('Home');
-    await expect(page.locator('.headline .progress')).toContainText('Step 0');
-    await person.waitForStillStage();
-    const places = await app.positions();
-    for (const [keys, card] of [
-      [['ArrowRight'], page.getByText('A remark.')],
-      [['ArrowRight'], page.getByText('Is red chosen?')],
-      [['1', 'ArrowRight'], page.getByRole('region', { name: 'Audience votes' })],
-    ] as const) {
-      for (const key of keys) await page.keyboard.press(key);
-      await expect(card).toBeVisible();
+for (const [where, size, protocol] of [
+  ['a laptop', LAPTOP, 'paxos'],
+  ['a small stage', [800, 600], 'paxos'],
+  ['a phone', [400, 700], 'paxos'],
+  ['a stage with the members’ dock', LAPTOP, 'raft'],
+] as const)
+  test(`on ${where}, the nodes stay in place while notes and votes come and go @slow`, async ({ person }, info) => {
+    const { app, page } = person;
+    const file = info.outputPath('notes.yaml');
+    const trace = ['n3 crashes', 'n3 restarts', 'n4 crashes', 'n4 restarts'];
+    const notes = [
+      { step: 1, text: 'A remark.' },
+      { step: 2, text: 'Is red chosen?', answers: ['Yes', 'No'] },
+      { step: 4, text: 'The last word, which is long enough to take several lines on any stage.' },
+    ];
+    writeFileSync(file, JSON.stringify({ synod: 1, title: 'Notes', protocol, nodes: 5, trace, notes }));
+    await person.begin({ seed: 1 });
+    await app.chooseFile(file);
+    await app.request('run:open', undefined);
+    await expect(page.getByText('Is red chosen?')).toBeVisible();
+    if (protocol === 'raft') await app.pick('Tools', 'Members');
+    await app.resize(size[0], size[1]);
+    await person.presenting(async () => {
+      await page.keyboard.press('Home');
+      await expect(page.getByText('Is red chosen?')).toBeHidden();
       await person.waitForStillStage();
-      expect(await app.positions()).toEqual(places);
-    }
+      const places = await app.positions();
+      let shot = 0;
+      for (const [keys, card] of [
+        [['ArrowRight'], page.getByText('A remark.')],
+        [['ArrowRight'], page.getByText('Is red chosen?')],
+        [['1', 'ArrowRight'], page.getByRole('region', { name: 'Audience votes' })],
+        [['ArrowRight'], page.getByText('The last word')],
+      ] as const) {
+        for (const key of keys) await page.keyboard.press(key);
+        await expect(card).toBeInViewport();
+        await person.waitForStillStage();
+        await page.screenshot({ path: `/tmp/agree/p-${size[0]}${protocol}-${shot++}.png` });
+        expect(await app.positions()).toEqual(places);
+      }
+    });
   });
-});

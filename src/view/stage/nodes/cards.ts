@@ -75,6 +75,7 @@ export interface NodeCard {
   readonly lagBrief: string;
   /** Names the slot that the node is busy with, if that is not the slot in focus: `instance 3`. Otherwise empty. */
   readonly otherSlot: string;
+  readonly otherNumber: number;
   /** Its vote in `otherSlot`, and the verb for it; the value is empty if it has none. */
   readonly otherVote: string;
   readonly voteVerb: string;
@@ -89,7 +90,7 @@ export interface NodeCard {
   readonly proposalBrief: string;
   /** The node whose earlier vote dictates the value that this node proposes; 0 if there is none. */
   readonly boundBy: NodeId;
-  /** The design token of the colour of the value that it proposes; empty if none. */
+  /** The design token of the colour of the value that it proposes, or else of `otherVote`; empty if none. */
   readonly proposalInk: string;
   /** Replies received and needed; both 0 if there is no tally. */
   readonly have: number;
@@ -219,6 +220,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     lag: lacks === 0 ? '' : `lacks ${plural(lacks, noun)}`,
     lagBrief: lacks === 0 ? '' : `lacks ${lacks}`,
     otherSlot: promiseSlot === slot ? '' : `${slotWord(protocol)} ${promiseSlot}`,
+    otherNumber: promiseSlot,
     otherVote: ownVote.value,
     voteVerb: ownVote.verb,
     unsaved: followsSlot ? unsavedVote(world, node, slot) : '',
@@ -253,7 +255,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
   };
   // By hand, a proposer may have no value yet, and its card then has words in place of one.
   const isValue = world.attempts === null || world.attempts.slots.get(promiseSlot)?.values.includes(card.proposal);
-  const proposed = card.instead || (isValue ? card.proposal : '');
+  const proposed = card.instead || (isValue ? card.proposal : '') || card.otherVote;
   if (proposed !== '' && face.outcome === undefined)
     card.proposalInk = valueInk(world, { slot: promiseSlot, value: proposed });
   if (withholds)

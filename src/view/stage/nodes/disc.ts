@@ -22,6 +22,8 @@ export interface Disc {
   readonly rankName: string;
   /** What the disc must not be mistaken for: a promise above its rank, or the no that led to an abort. */
   readonly aside: string;
+  /** The rank of a promise in `aside`. */
+  readonly higher: string;
   /** The leader that it follows, by name. */
   readonly follows: string;
 }
@@ -34,6 +36,7 @@ export const NEUTRAL_DISC: Disc = {
   rank: '',
   rankName: '',
   aside: '',
+  higher: '',
   follows: '',
 };
 
@@ -56,7 +59,7 @@ export function discOf(world: World, node: NodeWorld, slot: number, ownSlot: num
     ...disc,
     rank: rank.text,
     rankName: rank.name ?? rank.text,
-    ...(higher && { aside: `${promise!.what} ${higher}` }),
+    ...(higher && { aside: `${promise!.what} ${higher}`, higher }),
   };
 }
 

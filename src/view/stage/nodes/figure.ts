@@ -1,15 +1,19 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
 import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
+import { graphemesOf } from '#util/graphemes.ts';
+import type { Point } from '../layout/geometry.ts';
 import { RIBBON, ribbonWidth, TAG, WORD_RADIUS_MIN, type NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';
+import { smallTagWidth, SPARE } from '../layout/spare.ts';
 import type { NodeCard } from './cards.ts';
 import { discText, TICK, withInitials, type DiscText } from './disc-text.ts';
+import type { Disc } from './disc.ts';
 import { faultBadges } from './fault-badges.ts';
 import { firstLetters, fittedValue, SIZE_MIN, widthOf, wordWidth, wrapped } from './fit-text.ts';
 import type { Square } from './ribbon.ts';
 
-/** `proposal` wears the colour of the value that the node proposes, and `held` that of its disc. */
+/** `proposal` wears the colour of the value that the node proposes or holds in another slot, and `held` that of its disc. */
 export type Tone = 'strong' | 'quiet' | 'danger' | 'warn' | 'proposal' | 'held';
 
 interface Line {
@@ -17,15 +21,14 @@ interface Line {
   readonly tone: Tone;
 }
 
-/** A few words on the rim. `y` is their middle, in px from the disc's centre. */
-interface Tag extends Line {
-  readonly y: number;
-}
+/** A few words on the rim. The point is their middle, in px from the disc's centre. */
+type Tag = Line & Point;
 
 /** One thing to say about a node, in wordings from longest to shortest. It is left out if the first is empty. */
 type Remark = readonly [tone: Tone, ...wordings: string[]];
 
-export function figureOf(card: NodeCard, look: NodeLook) {
+/** @param spare the place of a small disc's second tag */
+export function figureOf(card: NodeCard, look: NodeLook, spare?: Point) {
   const lines = linesOf(card, look);
   const said = lines.map(({ text }) => text).join(' ');
   // Without its slot beside it, a promise would pass for one of the slot in focus.
@@ -37,7 +40,7 @@ export function figureOf(card: NodeCard, look: NodeLook) {
     lines,
     ribbon: ribbonOn(card, look),
     hasCrown: card.hasCrown,
-    tags: tagsOf(card, look, text, said),
+    tags: tagsOf(card, look, text, said, spare),
     faults: faultBadges(card, look.form),
   };
 }
@@ -119,7 +122,7 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
           card.otherSlot,
         ],
     ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
-    ['quiet', disc.aside, withInitials(disc.aside)],
+    ['quiet', ...asidesOf(disc)],
     [
       'quiet',
       proposal && card.proposalText,
@@ -136,17 +139,17 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
  * Returns the tags below and above a disc, for what neither it nor its plate has room for.
  * @param said the text of its plate
  */
-function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): Tag[] {
+function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, spare?: Point): Tag[] {
   const radius = reachOf(card.node, look.radius);
   const isSmallest = radius < TAG.radiusMin;
-  // On the smallest discs, a wider tag would reach the neighbour's.
-  const footWidth = isSmallest ? 2.5 * radius + 2 : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
-  const foot = { y: radius - TAG.onRim + TAG.height / 2, width: footWidth };
-  const head = { y: -radius - TAG.height / 2 - 1, width: isSmallest ? footWidth : 2 * radius + 56 };
+  const footWidth = isSmallest ? smallTagWidth(radius) : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
+  const foot = { x: 0, y: radius - TAG.onRim + TAG.height / 2, width: footWidth };
+  const head = { x: 0, y: -radius - TAG.height / 2 - 1, width: isSmallest ? footWidth : 2 * radius + 56 };
   // A name on the rim takes the foot's place, and a plate needs the room above the disc.
   const hasPlate = look.plateWidth > 0 && !look.isBare;
   const hasFoot = !hasRibbon(card, look) && text.alias === '';
-  const places = [...(hasFoot ? [foot] : []), ...(hasPlate || (hasFoot && isSmallest) ? [] : [head])];
+  const second = hasFoot && isSmallest ? spare && { ...spare, width: SPARE.width } : hasPlate ? undefined : head;
+  const places = [hasFoot ? foot : [], second ?? []].flat();
   const tags: Tag[] = [];
   for (const news of newsOf(card, look, text)) {
     const place = places[tags.length];
@@ -154,13 +157,19 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string): T
     const fits = (words: string): boolean => wordWidth(words, look.fontMin ?? SIZE_MIN) + 6 <= place.width;
     const [tone, ...wordings] = news(fits);
     const words = wordings[0] === '' ? undefined : wordings.find(fits);
-    if (words !== undefined) tags.push({ text: words, tone, y: place.y });
+    if (words !== undefined) tags.push({ text: words, tone, x: place.x, y: place.y });
   }
   // A role that would cover a neighbour is left to the line under the stage.
   const { mainRole } = card;
   const isRoleDue = hasFoot && tags.length === 0 && !look.isBare && !said.includes(mainRole);
   const fitsRole = widthOf(mainRole, SIZE_MIN, true) <= 2 * radius + 29;
-  return isRoleDue && fitsRole ? [{ text: mainRole, tone: 'quiet', y: foot.y }] : tags;
+  return isRoleDue && fitsRole ? [{ text: mainRole, tone: 'quiet', x: 0, y: foot.y }] : tags;
+}
+
+/** Returns the wordings of a disc's aside. The shortest have an arrow for a promise above its rank. */
+function asidesOf({ aside, higher }: Disc): string[] {
+  const ranks = higher === '' ? [] : [higher, withInitials(higher), higher.split('.')[0]!, ''];
+  return [aside, withInitials(aside), ...ranks.map((rank) => `↑${rank}`)];
 }
 
 type News = (fits: (words: string) => boolean) => Remark;
@@ -185,9 +194,26 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
       word && (whole[0] ?? word),
       short(word, fits),
     ],
-    () => ['quiet', hasPlate ? '' : disc.aside, withInitials(disc.aside)],
+    () => ['quiet', ...(hasPlate ? [''] : asidesOf(disc))],
     () => ['quiet', hasPlate && isLagOnPlate(card, look) ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
-    (fits) => ['proposal', isTold || wanted === disc.word ? '' : wanted && `wants ${wanted}`, short(wanted, fits)],
+    (fits) => {
+      const { otherVote, otherSlot, otherNumber } = card;
+      const value = wanted || otherVote;
+      const number = `#${otherNumber}`;
+      if (hasPlate || otherSlot === '' || (value === '' && (disc.state !== 'neutral' || disc.rank === '')))
+        return ['quiet', ''];
+      if (value === '') return ['quiet', `in ${otherSlot}`, number];
+      const brief = firstLetters(value, card.values ?? '', (word) => fits(word + number));
+      // A value on its own is a vote, as on every tag.
+      const wordings = wanted ? [`wants ${value} in ${number}`, `wants ${number}`] : [`${value} in ${number}`];
+      const shortest = wanted ? [] : [brief + number, graphemesOf(value)[0] + number];
+      return ['proposal', ...wordings, ...shortest, number];
+    },
+    (fits) => [
+      'proposal',
+      isTold || card.otherSlot !== '' || wanted === disc.word ? '' : wanted && `wants ${wanted}`,
+      short(wanted, fits),
+    ],
     () => ['quiet', isTold || card.campaignTally === '' ? '' : outOf(card.have, card.goal)],
     () => ['quiet', isTold || card.up || card.starting ? '' : 'down'],
     () => ['quiet', isTold ? '' : card.memberStatus],

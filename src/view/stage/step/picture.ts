@@ -15,6 +15,7 @@ import {
 import { faceIn } from '../../model/cluster.ts';
 import { NARROW_STAGE, type StageLayout } from '../layout/layout.ts';
 import { discRect, footRect, plateRect, reachOf } from '../layout/plate.ts';
+import { spareOf } from '../layout/spare.ts';
 import { HEAL_SIZE } from '../layout/water.ts';
 import type { NodeCard } from '../nodes/cards.ts';
 import { figureOf } from '../nodes/figure.ts';
@@ -149,7 +150,8 @@ function nearestIn(box: Rect, { x, y }: Point): Point {
 }
 
 /** Returns the words and badges around a node's disc. */
-function wordRects(card: NodeCard, { nodes, look }: StageLayout): Rect[] {
+function wordRects(card: NodeCard, layout: StageLayout): Rect[] {
+  const { nodes, look } = layout;
   const at = nodes.get(card.node);
   if (at === undefined) return [];
   const place = { node: card.node, ...at };
@@ -159,7 +161,7 @@ function wordRects(card: NodeCard, { nodes, look }: StageLayout): Rect[] {
     ribbon,
     hasCrown,
     disc: { alias },
-  } = figureOf(card, look);
+  } = figureOf(card, look, spareOf(layout, card.node));
   const disc = discRect(look, place);
   const rects: Rect[] = [];
   if (hasCrown) rects.push(squareAround({ x: disc.left + 6, y: disc.top + 6 }, 11));
@@ -168,8 +170,8 @@ function wordRects(card: NodeCard, { nodes, look }: StageLayout): Rect[] {
     const [left, top] = [at.x + 0.6 * look.radius - 6, at.y + 0.6 * look.radius - 3];
     rects.push({ left, top, right: left + widthOf(alias, 13, true) + 10, bottom: top + 20 });
   }
-  for (const { text, y } of tags)
-    rects.push(rectAround({ x: at.x, y: at.y + y }, { width: widthOf(text, 13, true) + 12, height: 18 }));
+  for (const { text, x, y } of tags)
+    rects.push(rectAround({ x: at.x + x, y: at.y + y }, { width: widthOf(text, 13, true) + 12, height: 18 }));
   if (ribbon.length > 0) rects.push(footRect(look, place)!);
   if (lines.length === 0) return rects;
   const plate = plateRect(look, place)!;

@@ -2,6 +2,7 @@
 import { isClient } from '#protocols/kit/protocol.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
+import type { Point } from '../layout/geometry.ts';
 import { TAG, type NodeLook } from '../layout/look.ts';
 import { plateRect, reachOf, type Side } from '../layout/plate.ts';
 import type { NodeCard } from '../nodes/cards.ts';
@@ -21,8 +22,8 @@ const WEIGHTS = { label: 600, word: 500, tick: 500, rank: undefined };
 const PLAIN = { fill: '--surface', stroke: '--line-strong' };
 
 /** Draws a node as SVG fragments that change independently of each other, in painting order. */
-export function drawNode(card: NodeCard, look: NodeLook, side: Side): string[] {
-  const figure = figureOf(card, look);
+export function drawNode(card: NodeCard, look: NodeLook, side: Side, spare?: Point): string[] {
+  const figure = figureOf(card, look, spare);
   const radius = reachOf(card.node, look.radius);
   return [
     drawDisc(card, figure, radius),
@@ -30,7 +31,7 @@ export function drawNode(card: NodeCard, look: NodeLook, side: Side): string[] {
     drawPlate(card, figure, look, side),
     drawBadges(card, figure, radius, side),
     drawRibbon(figure, look),
-    figure.tags.map(({ text, tone, y }) => translated(0, y, tag(text, inkOf(card, tone)))).join(''),
+    figure.tags.map(({ text, tone, x, y }) => translated(x, y, tag(text, inkOf(card, tone)))).join(''),
   ];
 }
 
