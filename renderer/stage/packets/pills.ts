@@ -41,6 +41,8 @@ export interface Pill {
 export interface PillSpace {
   /** A new array whenever the lanes change. */
   readonly discs: readonly Disc[];
+  /** The stage's width, if a pill can reach its edges, at 0 and there. */
+  readonly width?: number;
   /** Returns the bounds of the stage's text. Called only when a pill is placed. */
   words(): readonly Rect[];
 }
@@ -140,8 +142,9 @@ export class Pills {
     if (found === undefined) {
       // A second copy of a report that is in sight would only hide the first.
       if (reports.some((other) => this.labelOf(other.packet) === this.labelOf(packet))) return;
-      const spot = this.pointsOn(packet, 0)[STEPS / 3]!;
-      found = { packet, text: texts.at(-1)!, width: widthOf(texts.at(-1)!), start: spot, end: spot };
+      const [{ x, y }, width] = [this.pointsOn(packet, 0)[STEPS / 3]!, widthOf(texts.at(-1)!)];
+      const spot = { x: inSight(x, width, space), y };
+      found = { packet, text: texts.at(-1)!, width, start: spot, end: spot };
     }
     const pill = found;
     this.pills = [...this.pills.filter((other) => reports.includes(other) || !meet(pill, other, now, playing)), pill];
@@ -161,7 +164,10 @@ export class Pills {
         const isFree = (box: Rect): boolean =>
           !space.discs.some((disc) => covers(box, disc, clear)) && !words.some((rect) => overlaps(box, rect));
         for (const packet of broadcast) {
-          const stretch = longestRun(this.pointsOn(packet, aside), (point) => isFree(boxAround(point, width)));
+          const stretch = longestRun(
+            this.pointsOn(packet, aside),
+            (point) => inSight(point.x, width, space) === point.x && isFree(boxAround(point, width)),
+          );
           if (stretch.length === 0) continue;
           const pill = { packet, text, width, start: stretch[0]!, end: stretch.at(-1)! };
           const third = Math.floor(stretch.length / 3);
@@ -190,6 +196,11 @@ export class Pills {
       y: a.y + ((b.y - a.y) * i) / STEPS,
     }));
   }
+}
+
+/** Returns the middle nearest to `x` at which a pill is not cut by the stage's edges. */
+function inSight(x: number, width: number, space: PillSpace): number {
+  return space.width === undefined ? x : clamp(x, width / 2, space.width - width / 2);
 }
 
 function widthOf(text: string): number {

@@ -241,7 +241,8 @@ export class Painter {
     const [packets, clock] = readable.length > 0 ? [readable, scene] : [[...copies.values()], late];
     const { taken } = this.places;
     const words = () => taken.recentWords(wall);
-    const pills = this.pills.place(packets, { discs: this.packets.discs, words }, clock.now, clock.playing);
+    const space = { discs: this.packets.discs, width: this.width, words };
+    const pills = this.pills.place(packets, space, clock.now, clock.playing);
     this.pillPainter.paint(pills, clock, this.palette);
     this.labelled = clock === scene ? pills : [];
     this.retraced.paint(this.retraced.findVisible(late, pills).seen, late, null);

@@ -69,6 +69,22 @@ it.each([5, 9])('among %i nodes every report gets a pill of its own, however lat
   expect(pills.place(reports.slice(0, 1), covered, 900, false)).toMatchObject([{ text: 'red in 1.5' }]);
 });
 
+it.each([0, 1000])('a pill beside the edge stays on the stage, with text that reaches %i px', (reach) => {
+  const { discs, lanes } = lanesOf([
+    [40, 0],
+    [40, 200],
+  ]);
+  const pills = new Pills(
+    lanes,
+    labelOf,
+    () => '--text-2',
+    () => [{ text: 'voted badger in 1.2, instance 2' }],
+  );
+  const space = { discs, width: 360, words: () => [squareAround({ x: 0, y: 0 }, reach)] };
+  const [pill] = pills.place([packetOf('report', 1, 2)], space, 500, false);
+  expect(pillBox(pill!, 500).left).toBeGreaterThanOrEqual(0);
+});
+
 it.each([
   [['prepare 114.1'], 'prepare'],
   [['prepare 114.1', 'nack 115.2'], '114.1'],
