@@ -9,6 +9,7 @@ import { repeatOf } from '../../model/repeats.ts';
 import { logExtent, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { isAborted } from '../../model/words.ts';
+import { TICK } from '../nodes/disc-text.ts';
 import { answerLabel, labelOf } from './labels.ts';
 import { logCell, type DrawnLogCell } from './logs.ts';
 
@@ -83,7 +84,7 @@ export function slotContents(source: CellSource, slot: number, isUnfolded = fals
   const cells = hasLog(world)
     ? entryCells(source, slot)
     : rows
-        .map((row) => instanceCell(source, row, slot, values))
+        .map((row) => instanceCell(source, row, slot, values, isUnfolded))
         .map((cell) => (isUnfolded && cell?.state !== 'learned' ? null : cell));
   return {
     verdict: values.length > 1 ? 'conflict' : verdictOn(source, slot, slot),
@@ -166,14 +167,22 @@ const knownIn = (world: World, { node, up, slots }: ServerRow, slot: number): st
   up ? learnedBy(world, world.nodes.get(node)!, slot) : (slots.get(slot)?.chosen?.value ?? null);
 
 /** @param heading the values in the column's heading, which a cell need not repeat */
-function instanceCell(source: CellSource, row: ServerRow, slot: number, heading: readonly string[]): Cell | null {
+function instanceCell(
+  source: CellSource,
+  row: ServerRow,
+  slot: number,
+  heading: readonly string[],
+  isUnfolded: boolean,
+): Cell | null {
   const { world } = source;
   const face = faceIn(world);
   const learned = knownIn(world, row, slot);
   if (learned !== null) {
     const { value, fate } = face.outcome?.(learned) ?? { value: learned, fate: 'learned' };
     const cell = { hue: decidedInk(world, slot, learned), state: 'learned', isOutlined: false, rank: '' } as const;
-    if (heading.length === 1 && heading[0] === learned) return { ...cell, label: fate };
+    // The unfolded slots spell out what a tick means.
+    const isTick = world.attempts !== null && !isUnfolded;
+    if (heading.length === 1 && heading[0] === learned) return { ...cell, label: isTick ? TICK : fate };
     return { ...cell, label: value, phrases: [[`${fate} `, '']] };
   }
   const view = row.slots.get(slot);

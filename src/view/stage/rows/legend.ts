@@ -26,7 +26,7 @@ export function rowsLegend(world: World): Item[] {
           ],
           [
             'Outline or a ring',
-            isLog ? 'A vote.' : 'A vote, in its value’s colour. Filled: the server has learned the value.',
+            isLog ? 'A vote.' : 'A vote, in its value’s colour. Filled, or a tick: the server has learned the value.',
           ],
           ['Arrow', `From a vote to the promise that reported it, and so forced the value of a later ${words.rank}.`],
           [

@@ -89,7 +89,10 @@ export function unfoldSlots(world: World, rows: readonly ServerRow[], request: U
   for (const block of blocks) raise(block, 'short', 1);
   for (const detail of ['signs', 'short', 'full'] as const) for (const block of blocks) raise(block, detail);
   if (follows) for (const slot of request.marked) admit(slot, 'full', true);
-  for (const slot of known) if (!admit(slot, 'full', true)) break;
+  // A slot that a single attempt has settled would only repeat what the latest one shows.
+  const isPlain = (slot: number): boolean =>
+    !withholds && !world.byHand && world.chosen.has(slot) && world.attempts!.slots.get(slot)!.attempts.length === 1;
+  for (const slot of known) if (!isPlain(slot) && !admit(slot, 'full', true)) break;
   return blocks.sort((a, b) => a.slot - b.slot);
 }
 
