@@ -110,17 +110,15 @@ for (const [where, size, protocol] of [
       await expect(page.getByText('Is red chosen?')).toBeHidden();
       await person.waitForStillStage();
       const places = await app.positions();
-      let shot = 0;
       for (const [keys, card] of [
         [['ArrowRight'], page.getByText('A remark.')],
         [['ArrowRight'], page.getByText('Is red chosen?')],
         [['1', 'ArrowRight'], page.getByRole('region', { name: 'Audience votes' })],
-        [['ArrowRight'], page.getByText('The last word')],
+        [['ArrowRight', 'ArrowRight'], page.getByText('The last word')],
       ] as const) {
         for (const key of keys) await page.keyboard.press(key);
         await expect(card).toBeInViewport();
         await person.waitForStillStage();
-        await page.screenshot({ path: `/tmp/agree/p-${size[0]}${protocol}-${shot++}.png` });
         expect(await app.positions()).toEqual(places);
       }
     });
