@@ -6,16 +6,16 @@ import { isClient } from '#protocols/kit/protocol.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
 import type { NodeCard } from '#view/stage/nodes/cards.ts';
 import { figureOf } from '#view/stage/nodes/figure.ts';
-import type { Point } from '#view/stage/layout/geometry.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
+import type { Spare } from '#view/stage/layout/spare.ts';
 
 const props = defineProps<{
   card: NodeCard;
   look: NodeLook;
   side: Side;
   /** The place of a small disc's second tag. */
-  spare?: Point | undefined;
+  spare?: Spare | undefined;
   selected: boolean;
   together: boolean;
   /** Whether the node is hovered, here or in another view. */

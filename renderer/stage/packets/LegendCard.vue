@@ -74,7 +74,9 @@ const key = computed(() => {
           ]
         : ['A colour is a value.', 'has accepted it', 'has learned it'];
   const squares = `A square is filled if its node knows that ${slotName.value} to be ${run.face.outcome ? 'decided' : chosen}, and outlined if it only holds a vote or entry.`;
-  return `${colour} A node with a ring ${ring}, and a filled one ${filled}. ${squares}`;
+  const signs = ` On a small disc, ↑ marks a higher promise, # another ${slotName.value}, and − the decisions that it lacks.`;
+  const isSmall = run.face.phases !== undefined && run.actors.length > 6;
+  return `${colour} A node with a ring ${ring}, and a filled one ${filled}. ${squares}${isSmall ? signs : ''}`;
 });
 const crown = computed(() =>
   run.hidesVotes && !run.hasLeaders

@@ -13,6 +13,7 @@ import { clearStage, node, stage, stubStageLayout } from './stage-scene.ts';
 beforeEach(stubStageLayout);
 afterEach(clearStage);
 
+const SPARE = { x: 0, y: -20, width: 40 };
 const SECOND = 1_000_000;
 const textsOf = (within: ParentNode, selector: string): string[] =>
   [...within.querySelectorAll(selector)].map(({ textContent }) => textContent.trim());
@@ -47,7 +48,7 @@ it('a disc is filled once its node has learned, and keeps only its vote through 
   expect([disc(2), node(2).classList.contains('down')]).toEqual(['ring red 1.1', true]);
 });
 
-it('a promise above the vote stands apart, at every size that has room for it', async () => {
+it('a promise above the vote stands apart, at every size', async () => {
   const on = await majorityChooses('red');
   await on.run.command({ type: 'partition', groups: [[1, 3], [2, 4], [5]] });
   await on.run.command({ type: 'crash', node: 2 });
@@ -57,10 +58,11 @@ it('a promise above the vote stands apart, at every size that has room for it', 
   expect([disc(2), textsOf(node(2), '.plate')]).toEqual(['ring red 1.1', ['promised 1.4']]);
   const card = cardOf(on.run.world!, on.run.world!.nodes.get(2)!, focusOn(1));
   for (const look of [...looks, ...slideLooks]) {
-    const { disc: own, tags, lines } = figureOf(card, look);
+    const { disc: own, tags, lines } = figureOf(card, look, SPARE);
     const [inside, beside] = [own.lines, [...tags, ...lines]].map((all) => all.map(({ text }) => text).join(' '));
     expect(`${inside} ${beside}`, `radius ${look.radius}`).toContain('red');
     expect(inside).not.toContain('1.4');
+    expect(beside, `radius ${look.radius}`).toMatch(/(promised |↑)1\.4/);
     if (look.radius >= 18)
       expect([inside, beside]).toEqual([expect.stringContaining('1.1'), expect.stringContaining('promised 1.4')]);
     expect(drawNode(card, look, 'below').join('')).toMatch(/data-disc="ring".*stroke="--value-red".*>red</s);
@@ -96,6 +98,16 @@ it('a node that was left behind in an instance says what it accepted there', asy
   await play(on, 20 * SECOND);
   expect([disc(2), ribbon(2)]).toEqual(['neutral 1.1', ['held', 'empty']]);
   expect(textsOf(node(2), '.plate')[0]).toContain('accepted red in instance 1');
+  const card = cardOf(on.run.world!, on.run.world!.nodes.get(2)!, focusOn(2));
+  for (const [other, said] of [
+    [card, /red in instance 1|r(ed?)? ?#1/],
+    [{ ...card, proposal: 'plum', otherVote: '' }, /instance 1|#1/],
+    [{ ...card, otherVote: '' }, /instance 1|#1/],
+  ] as const)
+    for (const look of looks) {
+      const { tags, lines } = figureOf(other, look, SPARE);
+      expect([...tags, ...lines].map(({ text }) => text).join(' '), `${look.form} ${look.radius}`).toMatch(said);
+    }
 });
 
 it('a vote that a mutant has not saved, and a value learned without a quorum, are marked', async () => {

@@ -47,7 +47,7 @@ it('no word or number on a node is cut, at any size', async () => {
       if (look.radius >= 20 && widthOf(card.disc.rank, 12, true) <= 1.62 * look.radius)
         expect(rank!.text).toContain(card.disc.rank);
       expect(rank?.size ?? 12).toBeGreaterThanOrEqual(12);
-      expect(widthOf(rank?.text ?? '', rank?.size ?? 0)).toBeLessThan(1.8 * look.radius);
+      expect(widthOf(rank?.text ?? '', rank?.size ?? 0)).toBeLessThan(1.7 * look.radius);
       expect(lines.length * look.lineHeight).toBeLessThanOrEqual(look.plateHeight);
       expect(lines.length > 0).toBe(look.form !== 'tiny');
       for (const { text, tone } of lines) {

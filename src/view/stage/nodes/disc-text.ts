@@ -29,6 +29,8 @@ const ALIAS_MAX = 12;
 /** The letters of a line reach this far from its middle, as a share of their size. */
 const LETTER_REACH = 0.36;
 const RANK_RADIUS_MIN = 16;
+/** A rank keeps clear of the rim: this is its greatest width, in radii. */
+const RANK_WIDTH_MAX = 1.69;
 
 type Row = Omit<DiscLine, 'y'>;
 
@@ -62,7 +64,8 @@ export function discText(card: NodeCard, look: NodeLook, showsRank: boolean): Di
   const rows: (Row | null)[] = [{ kind: 'label', ...name }];
   if (hasWord) rows.push(wordOn(card, disc.hasTick && !isTickApart, [least, wordSize], roomAt(1)));
   if (isTickApart) rows.push({ kind: 'tick', text: TICK, size: sizes.at(-1)! });
-  else if (hasRank) rows.push(rankOn(card, [least, sizes.at(-1)!], roomAt(count - 1)));
+  else if (hasRank)
+    rows.push(rankOn(card, [least, sizes.at(-1)!], Math.min(roomAt(count - 1), RANK_WIDTH_MAX * radius)));
   if (rows.includes(null)) return discText(card, look, false);
   return { lines: rows.map((row, i) => ({ ...row!, y: middles[i]! })), alias, rim };
 }

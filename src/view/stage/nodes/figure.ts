@@ -5,7 +5,7 @@ import { graphemesOf } from '#util/graphemes.ts';
 import type { Point } from '../layout/geometry.ts';
 import { RIBBON, ribbonWidth, TAG, WORD_RADIUS_MIN, type NodeLook } from '../layout/look.ts';
 import { plateSize, reachOf } from '../layout/plate.ts';
-import { smallTagWidth, SPARE } from '../layout/spare.ts';
+import { smallTagWidth, type Spare } from '../layout/spare.ts';
 import type { NodeCard } from './cards.ts';
 import { discText, TICK, withInitials, type DiscText } from './disc-text.ts';
 import type { Disc } from './disc.ts';
@@ -28,7 +28,7 @@ type Tag = Line & Point;
 type Remark = readonly [tone: Tone, ...wordings: string[]];
 
 /** @param spare the place of a small disc's second tag */
-export function figureOf(card: NodeCard, look: NodeLook, spare?: Point) {
+export function figureOf(card: NodeCard, look: NodeLook, spare?: Spare) {
   const lines = linesOf(card, look);
   const said = lines.map(({ text }) => text).join(' ');
   // Without its slot beside it, a promise would pass for one of the slot in focus.
@@ -102,6 +102,8 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
   const count = outOf(card.have, card.goal);
+  // Two lines have no room for both a value and another slot in full.
+  const isTight = look.form === 'small' && card.otherSlot !== '' && proposal + card.otherVote !== '';
   const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
   return [
     state,
@@ -111,10 +113,12 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
     ['danger', rival === '' && isMistaken(card) ? 'no quorum' : ''],
     about('warn', 'unsaved:', card.unsaved),
     ['strong', card.memberStatus],
-    about('proposal', card.isUnsettled ? 'wants' : 'proposes', instead || proposal),
+    isTight
+      ? elsewhere(card, (words) => widthOf(words, look.fontSize, true) <= look.plateWidth)
+      : about('proposal', card.isUnsettled ? 'wants' : 'proposes', instead || proposal),
     // A vote in another slot is told only together with that slot.
-    card.otherVote === ''
-      ? ['quiet', isBusy && card.otherSlot ? `in ${card.otherSlot}` : '', card.otherSlot]
+    card.otherVote === '' || isTight
+      ? ['quiet', isBusy && card.otherSlot && !isTight ? `in ${card.otherSlot}` : '', card.otherSlot]
       : [
           'quiet',
           `${card.voteVerb} ${short(card.otherVote)} in ${card.otherSlot}`,
@@ -139,7 +143,7 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
  * Returns the tags below and above a disc, for what neither it nor its plate has room for.
  * @param said the text of its plate
  */
-function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, spare?: Point): Tag[] {
+function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, spare?: Spare): Tag[] {
   const radius = reachOf(card.node, look.radius);
   const isSmallest = radius < TAG.radiusMin;
   const footWidth = isSmallest ? smallTagWidth(radius) : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
@@ -148,7 +152,7 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, sp
   // A name on the rim takes the foot's place, and a plate needs the room above the disc.
   const hasPlate = look.plateWidth > 0 && !look.isBare;
   const hasFoot = !hasRibbon(card, look) && text.alias === '';
-  const second = hasFoot && isSmallest ? spare && { ...spare, width: SPARE.width } : hasPlate ? undefined : head;
+  const second = hasFoot && isSmallest ? spare : hasPlate ? undefined : head;
   const places = [hasFoot ? foot : [], second ?? []].flat();
   const tags: Tag[] = [];
   for (const news of newsOf(card, look, text)) {
@@ -172,6 +176,17 @@ function asidesOf({ aside, higher }: Disc): string[] {
   return [aside, withInitials(aside), ...ranks.map((rank) => `↑${rank}`)];
 }
 
+/** Says in few words what a node wants or has voted for in a slot other than the one in focus: `red #4`. */
+function elsewhere(card: NodeCard, fits: (words: string) => boolean): Remark {
+  const { otherVote, otherSlot, disc } = card;
+  const [wanted, number] = [card.instead || card.proposal, `#${card.otherNumber}`];
+  if (otherSlot === '') return ['quiet', ''];
+  if (wanted !== '') return ['proposal', `wants ${wanted} ${number}`, `wants ${number}`, number];
+  if (otherVote === '') return ['quiet', disc.state === 'neutral' && disc.rank !== '' ? `in ${otherSlot}` : '', number];
+  const brief = firstLetters(otherVote, card.values ?? '', (word) => fits(word + number));
+  return ['proposal', `${otherVote} ${number}`, brief + number, graphemesOf(otherVote)[0] + number, number];
+}
+
 type News = (fits: (words: string) => boolean) => Remark;
 
 /** Returns what a tag may say, most important first. */
@@ -183,6 +198,8 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
   const hasPlate = look.plateWidth > 0 && !look.isBare;
   /** A slide leaves these to its step and its table. */
   const isTold = hasPlate || (look.isBare === true && card.up);
+  // A ribbon shows the lag too, and leaves room for one tag only.
+  const isLagTold = hasPlate ? isLagOnPlate(card, look) : hasRibbon(card, look) && !!elsewhere(card, () => true)[1];
   const wanted = card.instead || card.proposal;
   const withRank = !has('rank') && disc.rank !== '' ? [`${disc.word} ${withInitials(disc.rank)}`] : [];
   const whole = disc.hasTick && !has('tick') ? [`${TICK} ${disc.word}`] : withRank;
@@ -195,20 +212,8 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
       short(word, fits),
     ],
     () => ['quiet', ...(hasPlate ? [''] : asidesOf(disc))],
-    () => ['quiet', hasPlate && isLagOnPlate(card, look) ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
-    (fits) => {
-      const { otherVote, otherSlot, otherNumber } = card;
-      const value = wanted || otherVote;
-      const number = `#${otherNumber}`;
-      if (hasPlate || otherSlot === '' || (value === '' && (disc.state !== 'neutral' || disc.rank === '')))
-        return ['quiet', ''];
-      if (value === '') return ['quiet', `in ${otherSlot}`, number];
-      const brief = firstLetters(value, card.values ?? '', (word) => fits(word + number));
-      // A value on its own is a vote, as on every tag.
-      const wordings = wanted ? [`wants ${value} in ${number}`, `wants ${number}`] : [`${value} in ${number}`];
-      const shortest = wanted ? [] : [brief + number, graphemesOf(value)[0] + number];
-      return ['proposal', ...wordings, ...shortest, number];
-    },
+    () => ['quiet', isLagTold ? '' : card.lag, card.lagBrief, `−${card.lacks}`],
+    (fits) => (hasPlate ? ['quiet', ''] : elsewhere(card, fits)),
     (fits) => [
       'proposal',
       isTold || card.otherSlot !== '' || wanted === disc.word ? '' : wanted && `wants ${wanted}`,

@@ -208,7 +208,10 @@ export function checkPromises(scene: AuditScene, slot: number): void {
     const card = cardOf(world, world.nodes.get(node)!, { slot, picked: false, now: world.at, leaving: new Map() });
     const { state, rank, aside } = card.disc;
     // A disc that has learned a value shows no rank, and one that follows a leader shows that leader's.
-    if (state === 'filled' && !card.counts) continue;
+    if (state === 'filled' && !card.counts) {
+      scene.equal('node: no promise once learned', [rank, aside], ['', ''], node);
+      continue;
+    }
     const own = state === 'neutral' && card.otherSlot !== '' ? Number(card.otherSlot.split(' ')[1]) : slot;
     const saved = promiseOn(Object.fromEntries(cluster.stored(node).map(({ key, value }) => [key, value])), own);
     const promise = saved.round === 0 ? '' : face.rank(saved).text;
