@@ -81,7 +81,8 @@ describe.each(sample(SIZES, 0, 1))('a stage of %i×%i', (width, height) => {
       const shore = before.islands[0]!.box.right;
       let stayed = 0;
       for (const x of [shore + before.look.radius, width - shore - before.look.radius, width - 10]) {
-        for (const y of [0.1, 0.4, 0.65].map((share) => share * height)) {
+        // On the lowest stages, a ribbon and a caption leave less room below a disc.
+        for (const y of [0.1, 0.4, height > 300 ? 0.65 : 0.6].map((share) => share * height)) {
           const after = dropped(before, [2], { x, y });
           const { box, caption } = after.islands[1]!;
           const place = after.nodes.get(2)!;
