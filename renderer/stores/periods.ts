@@ -1,7 +1,6 @@
 /** The periods of the run up to the shown moment, for Results, Story, the headline and the timeline. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { periodMoments } from '#cluster/results/period-moments.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
@@ -27,7 +26,8 @@ export const usePeriods = defineStore('periods', () => {
     return count < fetched.value.length ? fetched.value.slice(0, count) : fetched.value;
   });
 
-  const moments = computed(() => periodMoments(shown.value, places.record));
+  /** When each shown period began: its time or, By hand, its step. */
+  const moments = computed(() => shown.value.map(({ from, actEnd }) => places.text({ at: from, seq: actEnd })));
 
   /** A period that is over never changes, so only the latest are fetched. */
   async function periodsAt(place: ShownPlace): Promise<readonly Period[] | null> {

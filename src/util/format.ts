@@ -1,7 +1,9 @@
 import { shownNames } from './names.ts';
+import { usesReleasedWording } from './released-wording.ts';
 
 /** Formats every duration, given in µs: `350 µs`, `12.5 ms`, `1.2 s`, `2 min 5 s`. */
 export function latencyText(us: number): string {
+  if (us === 0 && !usesReleasedWording()) return '0 s';
   if (us < 1000) return `${us} µs`;
   if (us < 1_000_000) return `${trim(us / 1000)} ms`;
   if (us < 60_000_000) return `${trim(us / 1_000_000)} s`;
@@ -53,12 +55,14 @@ export function withDurations(text: string): string {
  * saved as JSON, where their wording must stay.
  */
 export function withMoments(verdict: string): string {
-  return withDurations(verdict).replace(QUOTE_OR_MOMENT, (whole, time?: string) => {
-    if (time === undefined) return whole;
-    let us = 0;
-    for (const [, amount, unit] of time.matchAll(AMOUNT)) us += Math.round(Number(amount) * UNITS_US[unit!]!);
-    return momentText(us, us % 100_000 === 0 ? 1 : 3);
-  });
+  const text = withDurations(verdict);
+  const usOf = (time: string): number =>
+    [...time.matchAll(AMOUNT)].reduce((us, [, amount, unit]) => us + Math.round(Number(amount) * UNITS_US[unit!]!), 0);
+  // All moments of a verdict have the same decimals.
+  const isFine = [...text.matchAll(QUOTE_OR_MOMENT)].some(([, time = '']) => usOf(time) % 100_000 !== 0);
+  return text.replace(QUOTE_OR_MOMENT, (whole, time?: string) =>
+    time === undefined ? whole : momentText(usOf(time), isFine ? 3 : 1),
+  );
 }
 
 /** A moment for the columns of the terminal, with fixed width: `00:12.345`. */

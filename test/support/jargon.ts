@@ -1,7 +1,8 @@
 /** Finds the words that no default view may show: bookkeeping, the names of checks, and a specification's variables. */
 import { checkNames } from '#protocols/proofs.ts';
 
-const BOOKKEEPING = /\d#\d+|incarnation|from start \d|\bsession \d+|[\w\d]@\d|unprompted|decides by itself|at 0 µs/g;
+const BOOKKEEPING =
+  /\d#\d+|incarnation|from start \d|\bsession \d+|[\w\d]@\d|unprompted|decides by itself|at 0 (µs|s)\b/g;
 const SPECIFICATION = /\bmax[A-Z]\w*|\b[Ss]tutter|\bPhase[12][ab]|\b[12][ab]\b|no step does|(?:holds|was|is) –/g;
 /** Checks whose names are also plain words. */
 const PLAIN = new Set(['Accept', 'Append', 'Log', 'Propose', 'Timeout', 'Vote']);

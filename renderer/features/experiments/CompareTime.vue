@@ -25,9 +25,9 @@ const MARK_KINDS: Partial<Record<Command['type'], MarkKind>> = {
 const comparison = useComparison();
 const notes = useComparisonNotes();
 const isPast = computed(() => comparison.past !== null);
-const time = computed(() =>
-  momentText(comparison.at, momentDecimals(comparison.info?.clusters[0]?.session.header.network)),
-);
+const moment = (us: number): string =>
+  momentText(us, momentDecimals(comparison.info?.clusters[0]?.session.header.network));
+const time = computed(() => moment(comparison.at));
 const marks = computed(() =>
   (comparison.status?.faults ?? [])
     .filter(({ at }) => at <= notes.horizon)
@@ -80,6 +80,7 @@ const timeline = reactive({
       :total="comparison.end"
       :veiled="notes.horizon < comparison.end"
       :position="comparison.at"
+      :moment="moment"
       :text="`${time}${isPast ? '' : ', now'}`"
     />
     <div class="edits">

@@ -4,13 +4,14 @@ import { commandText } from '#view/text/command-text.ts';
 import type { LibraryListing } from '#session/contract/contract.ts';
 import { patternText } from '#cluster/script/pattern-text.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
-import { capital, latencyText, momentText } from '#util/format.ts';
+import { capital, latencyText } from '#util/format.ts';
 import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useFiles } from '../../stores/files.ts';
 import { useTimeline } from '../../stores/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
+import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useFuture } from '../../stores/future.ts';
 
@@ -20,6 +21,7 @@ const run = useRun();
 const future = useFuture();
 const files = useFiles();
 const timeline = useTimeline();
+const places = usePlaces();
 const notes = useNotes();
 const library = shallowRef<readonly LibraryListing[]>([]);
 
@@ -50,7 +52,7 @@ const next = computed(() => {
     .slice(0, NEXT_MAX)
     .map(({ one }) => {
       const text = capital(commandText(one.command));
-      if ('at' in one) return { text, time: momentText(one.at) };
+      if ('at' in one) return { text, time: places.moment(one.at) };
       const { pattern, count, plus } = one.when;
       const cause = pattern === null ? 'the previous command' : `“${patternText(pattern, run.protocol, count)}”`;
       return { text: `${text}, ${plus === 0 ? '' : `${latencyText(plus)} `}after ${cause}`, time: '' };

@@ -3,7 +3,7 @@
 import { Pause, Play, Square } from '@lucide/vue';
 import { DropdownMenuRadioGroup, DropdownMenuRadioItem, DropdownMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
-import { speeds, type Speed } from '#cluster/events/frames.ts';
+import type { Speed } from '#cluster/events/frames.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import ActionItem from '../../components/ActionItem.vue';
 import TextMenu from '../../components/TextMenu.vue';
@@ -21,14 +21,14 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ speed: [speed: Speed] }>();
 
+/** *Slower*, *Faster* and *Find* reach the other speeds. */
+const LISTED: readonly Speed[] = [1 / 16, 1 / 4, 1, 4, 16, 'max'];
+
 const chosen = computed({
   get: () => String(props.speed),
   set: (text) => emit('speed', text === 'max' ? 'max' : (Number(text) as Speed)),
 });
-const choices = computed(() => {
-  const all = speeds.includes(props.speed) ? speeds : [props.speed, ...speeds];
-  return all.map((each) => ({ value: String(each), label: speedText(each) }));
-});
+const choices = LISTED.map((each) => ({ value: String(each), label: speedText(each) }));
 </script>
 
 <template>

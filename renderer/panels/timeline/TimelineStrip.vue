@@ -96,6 +96,7 @@ watch(
         label="Moment of the run"
         :periods="periods.all"
         :step-at="places.stepAt"
+        :moment="places.moment"
         :snap="places.toStepEnd"
         v-bind="{ timeline, notes, text, forks, marked, decided, ...shown }"
         :veiled="run.horizon < shown.total"

@@ -42,6 +42,8 @@ const props = withDefaults(
     /** The length and the moment to draw, which may lag behind those of `timeline`. */
     total: number;
     position: number;
+    /** Words a time as the clock beside the track does. */
+    moment?: (us: number) => string;
     /** The displayed moment, for screen readers. */
     text: string;
     /** Returns the step By hand at a position, or `null`. */
@@ -85,10 +87,7 @@ const hover = computed(() => {
   const step = props.stepAt?.((told[0]?.seq ?? seq - 1) + 1) ?? null;
   return {
     x: cluster?.x ?? trackXOf(seq, props.total, width.value),
-    head:
-      step !== null
-        ? `step ${step}`
-        : `${told.length === 0 ? 'about ' : ''}${momentText(at, told.length === 0 ? 1 : 3)}`,
+    head: step !== null ? `step ${step}` : `${told.length === 0 ? 'about ' : ''}${(props.moment ?? momentText)(at)}`,
     event: unit === 1 ? `event ${countText((told[0]?.seq ?? seq - 1) + 1)}` : '',
     period: props.veiled || told.length > 0 ? undefined : props.periods.findLast((one) => one.seq < seq)?.title,
     told: told.slice(0, TOOLTIP_MARKS_MAX),

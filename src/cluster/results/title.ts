@@ -12,7 +12,8 @@ export function titleText(changes: readonly Change[], before: Situation, after: 
   // Fitting the timers changes up to six at once. Changes with equal texts are told as one.
   const hasMany = changes.filter(({ isLongerTimer }) => isLongerTimer).length > 1;
   const told = changes.map((one) => (hasMany && one.isLongerTimer ? { ...one, text: 'timers lengthened' } : one));
-  return actText(told, before, after, { split: movesText, links: slowText });
+  // A change has the released wording, for `act`.
+  return actText(told, before, after, { split: movesText, links: slowText }).replaceAll(' 0 µs', ' 0 s');
 }
 
 /** Returns `null` if nobody has changed islands. */

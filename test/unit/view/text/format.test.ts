@@ -14,7 +14,8 @@ it('a moment is minutes, seconds and tenths, rounded down', () => {
 });
 
 it('a duration has a unit, and minutes from one minute on', () => {
-  expect([0.4, 12, 60, 190].map((seconds) => latencyText(seconds * SECOND))).toEqual([
+  expect([0, 0.4, 12, 60, 190].map((seconds) => latencyText(seconds * SECOND))).toEqual([
+    '0 s',
     '400 ms',
     '12 s',
     '1 min 0 s',
@@ -24,7 +25,7 @@ it('a duration has a unit, and minutes from one minute on', () => {
 
 it.each([
   ['it had not happened by 190 s', 'it had not happened by 3:10.0'],
-  ['From 0.012 s to 3.000 s: n1 was down.', 'From 0:00.012 to 0:03.0: n1 was down.'],
+  ['From 0.012 s to 3.000 s: n1 was down.', 'From 0:00.012 to 0:03.000: n1 was down.'],
   ['it held only until 1 min 5 s', 'it held only until 1:05.0'],
   ['“crash at 2 s” at 500 ms', '“crash at 2 s” at 0:00.5'],
   ['latency of up to 2 s, delayed by 1 s, to 3 servers', 'latency of up to 2 s, delayed by 1 s, to 3 servers'],

@@ -6,7 +6,7 @@ import { completeNetwork } from '#cluster/network/settings.ts';
 import { traced } from '#test/support/traced.ts';
 
 it.each([
-  [{ distribution: 'constant', min: 0 }, '0 µs'],
+  [{ distribution: 'constant', min: 0 }, '0 s'],
   [{ distribution: 'uniform', min: 400_000, max: 1_500_000 }, '0.4–1.5 s'],
   [{ distribution: 'exponential', min: 10_000 }, '≥ 10 ms'],
   [{ distribution: 'log-normal', min: 10_000 }, '≥ 10 ms'],
