@@ -2,7 +2,7 @@
 /** One period of the story: its heading, its sentences, and on a click its lines. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { briefStory, periodStory } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#cluster/results/period-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { isVerdict } from '#view/model/node-log/brief-line.ts';
 import { shownText } from '#view/model/withheld.ts';
@@ -28,12 +28,14 @@ const isUnfolded = ref(false);
 const canUnfold = computed(() => props.end !== undefined);
 const showsLines = computed(() => isUnfolded.value && canUnfold.value);
 
-const sentences = computed(() => {
-  if (run.withholds) return [];
-  return !canUnfold.value || isUnfolded.value
-    ? periodStory(props.period, run.protocol, !canUnfold.value)
-    : briefStory(props.period, run.protocol);
-});
+const story = computed(() =>
+  run.withholds ? { told: [], more: [] } : tellPeriod(props.period, run.protocol, !canUnfold.value),
+);
+const showsMore = ref(false);
+const sentences = computed(() => [
+  ...story.value.told,
+  ...(showsMore.value || showsLines.value ? story.value.more : []),
+]);
 
 const seek = (): void => timeline.seek(props.period.actEnd);
 
@@ -71,6 +73,15 @@ watch(showsLines, async (isOpen) => {
       <div class="sentences">
         <p v-for="(text, i) in sentences" :key="i"><NodeText :text="text" /></p>
       </div>
+      <button
+        v-if="story.more.length > 0 && !showsLines"
+        type="button"
+        class="more bare-button hover-tint inset-focus"
+        :aria-expanded="showsMore"
+        @click="showsMore = !showsMore"
+      >
+        {{ showsMore ? 'Less' : 'More' }}
+      </button>
     </div>
     <template v-if="showsLines">
       <BriefLines
@@ -133,7 +144,16 @@ svg {
   vertical-align: -2px;
 }
 
+.more {
+  justify-self: start;
+  padding: 3px 10px;
+  border-radius: var(--radius-1);
+  font: inherit;
+  text-decoration: underline;
+}
+
 .moment,
+.more,
 p {
   color: var(--text-2);
 }

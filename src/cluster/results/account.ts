@@ -48,7 +48,12 @@ export class Account {
   /** Each participant's open doubt, with whether it has timed out. */
   readonly #doubts = new Map<Doubt, boolean>();
   readonly #lags = new Map<NodeId, number>();
-  readonly #leading = new Set<NodeId>();
+  /** Each server that believes that it leads, with whether it has been replaced. */
+  readonly #leading = new Map<NodeId, boolean>();
+  #serving: NodeId | null = null;
+  /** The requests whose values are chosen, whether or not their askers know. */
+  readonly #chosen = new WeakSet<ServiceRequest>();
+  #memberChanges: Period['memberChanges'] = null;
   readonly #givenUp = new GivenUpWrites();
   readonly #causes = new CauseHistory();
 
@@ -79,7 +84,13 @@ export class Account {
       case 'rejected':
         return this.#addEnd(record);
       case 'decided':
-        return record.origin !== 'votes' ? undefined : this.#addChosen(record.node, record.count, record.value);
+        if (record.origin !== 'votes') return;
+        this.#addChosen(record.node, record.count, record.value, record.requests);
+        for (const request of record.requests) {
+          this.#chosen.add(request);
+          if (!this.#waiting.has(request)) this.#tallyAt(request.node).fates.addUnheard(request, record.at);
+        }
+        return;
       case 'conflict':
         if (record.isAbort) return void this.#busyAt(record.node).counts.aborts++;
         return this.#addChosen(record.node, 1, record.value);
@@ -93,17 +104,23 @@ export class Account {
         if (record.type === 'campaign') tally.candidates.add(record.node);
         return;
       }
-      case 'promised': {
-        const tally = this.#tallyAt(record.node);
-        if (record.since >= open.seq) tally.promisesMax = Math.max(tally.promisesMax, record.count);
+      case 'leader':
+        this.#serving = record.leader;
         return;
-      }
+      case 'members':
+        this.#memberChanges = record.waiting;
+        return;
+      case 'snapshot':
+        return this.#countAt(record.node, ({ snapshots }) =>
+          snapshots.set(record.node, (snapshots.get(record.node) ?? 0) + 1),
+        );
       case 'elected': {
         const tally = this.#busyAt(record.node);
         tally.counts.won++;
         tally.winners.add(record.node);
         tally.lastElected = { node: record.node, us: record.at - open.from };
-        this.#leading.add(record.node);
+        this.#leading.set(record.node, false);
+        for (const node of record.replaced) this.#leading.set(node, true);
         return;
       }
       case 'resigned':
@@ -111,13 +128,15 @@ export class Account {
         if (open.incumbents.get(record.node) === null) open.incumbents.set(record.node, record.at - open.from);
         return;
       case 'learned': {
-        const { node, learned, own } = open.catchUps.get(record.node)!;
+        const { node, learned, own, later, us } = open.catchUps.get(record.node)!;
         open.catchUps.set(node, {
           node,
           learned: learned + record.count,
           own: own + record.own,
+          later: later + record.later,
           left: record.left,
-          us: record.at - open.from,
+          // A later decision that it learns meanwhile is no progress in catching up.
+          us: record.count > 0 ? record.at - open.from : us,
         });
         return;
       }
@@ -168,8 +187,9 @@ export class Account {
     if (!this.#open.isBusy) this.#open.early.push({ node, count });
   }
 
-  #addChosen(node: NodeId, count: number, value: string | undefined): void {
-    const isOwn = value !== undefined && [...this.#waiting.keys()].some((one) => one.isOwn && one.value === value);
+  #addChosen(node: NodeId, count: number, value: string | undefined, askers: readonly ServiceRequest[] = []): void {
+    const isOwn =
+      value !== undefined && [...askers, ...this.#waiting.keys()].some((one) => one.isOwn && one.value === value);
     this.#busyAt(node).addChosen(count, value === undefined ? undefined : { value, isOwn });
   }
 
@@ -185,9 +205,9 @@ export class Account {
       open.incumbents.delete(node);
     }
     for (const { node, count } of act.behind)
-      open.catchUps.set(node, { node, learned: 0, own: 0, us: 0, ...open.catchUps.get(node), left: count });
+      open.catchUps.set(node, { node, learned: 0, own: 0, later: 0, us: 0, ...open.catchUps.get(node), left: count });
     if (open.isBusy) return;
-    open.tallies = act.islands.map((island) => new IslandTally(island, open.from));
+    open.tallies = act.islands.map((island) => new IslandTally(island, open.from, this.#chosen));
     for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);
   }
 
@@ -210,7 +230,7 @@ export class Account {
       askedSinceAct: 0,
       early: [],
       catchUps: new Map(),
-      incumbents: new Map([...this.#leading].map((node) => [node, null])),
+      incumbents: new Map([...this.#leading].map(([node]) => [node, null])),
       counts: { dropped: 0 },
       violations: [],
     };
@@ -239,12 +259,13 @@ export class Account {
       isByHand: last.isByHand,
       dropped: counts.dropped,
       violations: [...this.#open.violations],
+      memberChanges: this.#memberChanges,
       islands: tallies.map((tally) => this.#rowOf(tally, to)),
     };
   }
 
   #rowOf(tally: IslandTally, now: number): IslandRow {
-    const { catchUps, incumbents, last } = this.#open;
+    const { catchUps, incumbents } = this.#open;
     const [own, earlier]: [ServiceRequest[], ServiceRequest[]] = [[], []];
     for (const [request, period] of this.#waiting)
       if (tally.has(request.node)) (period === this.#closed.length ? own : earlier).push(request);
@@ -257,13 +278,15 @@ export class Account {
       ...row,
       ...this.#causes.rowOf(tally.island, row.longest),
       givenUp: this.#givenUp.toldOn(tally.island),
-      promises: last.needed === null ? null : { most: tally.promisesMax, needed: last.needed },
       catchUps: [...catchUps.values()].filter(({ node }) => tally.has(node)).sort((a, b) => a.node - b.node),
       behind: [...this.#lags]
         .filter(([node, count]) => count > 0 && tally.island.quorum && isRunning(node) && !catchUps.get(node)?.left)
         .map(([node, count]) => ({ node, count }))
         .sort((a, b) => a.node - b.node),
       incumbents: [...incumbents].filter(([node]) => tally.has(node)).map(([node, us]) => ({ node, us })),
+      claimants: [...this.#leading]
+        .filter(([node]) => tally.has(node))
+        .map(([node, isReplaced]) => ({ node, isReplaced, isServing: node === this.#serving })),
     };
   }
 }

@@ -25,7 +25,22 @@ interface Learner {
   wasAway: boolean;
   /** How many it lacks, as last reported; 0 unless it lags. */
   lag: number;
+  /** Since the last act: all that it has learned, and the most that it has lacked at once. */
+  gained: number;
+  most: number;
+  /** When it learned the last of `owed`, µs. What it learns in that instant has come in the same message. */
+  doneAt: number;
 }
+
+const NEW_LEARNER: Readonly<Learner> = {
+  missing: [],
+  owed: [],
+  wasAway: false,
+  lag: 0,
+  gained: 0,
+  most: 0,
+  doneAt: -1,
+};
 
 /** Follows which decisions each server has missed, and reports when it learns them. */
 export class CatchUpWatch {
@@ -45,8 +60,9 @@ export class CatchUpWatch {
   /**
    * Call it before `take`, for each slot that an event at the node `by` has decided.
    * @param by `null` if the run starts with the decision, which nobody has missed then
+   * @param down the servers that have crashed, which some do before their first start
    */
-  decided(slot: number, by: NodeId | null, world: World): void {
+  decided(slot: number, by: NodeId | null, world: World, down: readonly NodeId[]): void {
     this.#highest = Math.max(this.#highest, slot);
     if (by === null) return;
     // A follower learns from its leader, whoever cast the deciding vote.
@@ -54,11 +70,13 @@ export class CatchUpWatch {
     for (const { node, up, incarnation } of world.nodes.values()) {
       if (isClient(node)) continue;
       let learner = this.#learners.get(node);
-      if (learner === undefined)
-        this.#learners.set(node, (learner = { missing: [], owed: [], wasAway: false, lag: 0 }));
+      if (learner === undefined) this.#learners.set(node, (learner = { ...NEW_LEARNER }));
       learner.missing = withSlot(learner.missing, slot);
-      learner.wasAway ||= incarnation > 0 && (!up || !canReachEachOther(world, source, node));
-      if (learner.owed.length > 0) this.#add({ type: 'behind', node, count: sizeOf(learner.missing) });
+      learner.wasAway ||= down.includes(node) || (incarnation > 0 && !(up && canReachEachOther(world, source, node)));
+      if (learner.owed.length > 0) {
+        learner.most = Math.max(learner.most, sizeOf(learner.missing));
+        this.#add({ type: 'behind', node, count: sizeOf(learner.missing) });
+      }
       const isPresent = up && connected(world.groups, source, node) && this.#isMeantToLearn(node, world);
       this.#setLag(node, learner, isPresent ? lagOf(learner, world) : 0);
     }
@@ -70,15 +88,15 @@ export class CatchUpWatch {
       return this.#forget(event.node);
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen')
-      this.#learn(event.node, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
-    else if (event.type === 'decided') this.#learn(event.node, isLog ? 0 : event.slot, event.slot);
-    else if (event.type === 'apply') this.#learn(event.node, 0, event.to);
+      this.#learn(event, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
+    else if (event.type === 'decided') this.#learn(event, isLog ? 0 : event.slot, event.slot);
+    else if (event.type === 'apply') this.#learn(event, 0, event.to);
     else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
     else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased')) {
       const { lag = 0 } = this.#learners.get(event.node) ?? {};
       this.#learners.set(event.node, {
+        ...NEW_LEARNER,
         missing: this.#highest ? [[1, this.#highest]] : [],
-        owed: [],
         wasAway: true,
         lag,
       });
@@ -100,6 +118,7 @@ export class CatchUpWatch {
         if (learner === undefined) return [];
         const isDown = down.includes(node);
         learner.owed = learner.wasAway && !isDown && isLearner(node) ? learner.missing : [];
+        Object.assign(learner, { gained: 0, most: sizeOf(learner.owed), doneAt: -1 });
         // An outcome reaches a participant even if its island has too few servers to commit.
         const isCutOff =
           coordinator === undefined
@@ -141,20 +160,29 @@ export class CatchUpWatch {
     learner.lag = count;
   }
 
-  #learn(node: NodeId, first: number, last: number, isOwn = false): void {
+  #learn(
+    { node, at }: { readonly node: NodeId; readonly at: number },
+    first: number,
+    last: number,
+    isOwn = false,
+  ): void {
     const learner = this.#learners.get(node);
     if (learner === undefined || learner.missing.length === 0) return;
     const lacked = sizeOf(learner.missing);
     learner.missing = without(learner.missing, first, last);
     if (learner.missing.length === 0) learner.wasAway = false;
-    if (learner.owed.length === 0) return;
+    if (learner.owed.length === 0 && at !== learner.doneAt) return;
     const before = sizeOf(learner.owed);
     learner.owed = without(learner.owed, first, last);
     const count = before - sizeOf(learner.owed);
     const left = learner.owed.length === 0 ? 0 : sizeOf(learner.missing);
-    if (count > 0) this.#add({ type: 'learned', node, count, own: isOwn ? count : 0, left });
-    else if (left !== lacked) this.#add({ type: 'behind', node, count: left });
-    if (learner.owed.length === 0) learner.wasAway = false;
+    // Its disc has counted the later decisions too. Those that it learned as they were made were never lacked.
+    const told = Math.min(learner.gained, learner.most);
+    learner.gained += isOwn ? count : lacked - sizeOf(learner.missing);
+    const later = Math.min(learner.gained, learner.most) - told - count;
+    if (count > 0 || later > 0) this.#add({ type: 'learned', node, count, own: isOwn ? count : 0, later, left });
+    else if (before > 0 && left !== lacked) this.#add({ type: 'behind', node, count: left });
+    if (before > 0 && learner.owed.length === 0) [learner.wasAway, learner.doneAt] = [false, at];
   }
 }
 

@@ -1,5 +1,6 @@
 import { describeOperation } from '#protocols/log-service/operation.ts';
-import { NONE, withItem, type EndRecord } from './island-tally.ts';
+import { NONE, withItem } from './fates.ts';
+import type { EndRecord } from './island-tally.ts';
 import type { GivenUp, Island } from './period.ts';
 import type { ServiceRequest } from './records.ts';
 

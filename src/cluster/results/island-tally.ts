@@ -1,23 +1,10 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { RowCauses } from './cause/cause.ts';
+import { FateTally, NONE, toldOf, withItem } from './fates.ts';
 import { Latencies } from './latencies.ts';
-import type {
-  Blocked,
-  Discards,
-  DiscardStep,
-  Fate,
-  Island,
-  IslandRow,
-  Repeat,
-  Sample,
-  ToldValue,
-  Wait,
-} from './period.ts';
+import type { Blocked, Discards, DiscardStep, Island, IslandRow, Repeat, ToldValue, Wait } from './period.ts';
 import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
 
-/** A sentence names no more values than this. */
-const SAMPLE_MAX = 6;
-export const NONE: Sample<never> = { count: 0, some: [] };
 const DISCARD_STEPS_MAX = 30;
 
 export type EndRecord = Exclude<Extract<ServiceRecord, { request: ServiceRequest }>, { type: 'asked' }>;
@@ -63,11 +50,11 @@ export class IslandTally {
   readonly winners = new Set<NodeId>();
   readonly unblocked = new BlockedTally();
   lastElected: IslandRow['lastElected'] = null;
-  promisesMax = 0;
+  readonly fates: FateTally;
+  readonly snapshots = new Map<NodeId, number>();
   readonly #from: number;
   readonly #earlier = { answered: 0, lost: 0, failed: 0, longest: null as number | null };
   readonly #latencies = new Latencies();
-  readonly #failures: { [fate in Fate]?: number } = {};
   readonly #discards = new Map<NodeId, Discards>();
   #latestDiscards: readonly DiscardStep[] = [];
   #longest: Wait | null = null;
@@ -75,11 +62,10 @@ export class IslandTally {
   #chosen: IslandRow['chosen'] = NONE;
   #repeats: IslandRow['repeats'] = null;
   #losers: IslandRow['losers'] = NONE;
-  #lateWinners: IslandRow['lateWinners'] = NONE;
-  #own: IslandRow['own'] = NONE;
 
-  /** @param from the start of the period, in µs */
-  constructor(island: Island, from: number) {
+  /** @param from the start of the period, in µs @param chosen the requests whose values are chosen so far */
+  constructor(island: Island, from: number, chosen: WeakSet<ServiceRequest>) {
+    this.fates = new FateTally(chosen);
     this.island = island;
     this.#from = from;
   }
@@ -114,14 +100,11 @@ export class IslandTally {
     const us = record.at - request.at;
     const counts = isEarlier ? this.#earlier : this.counts;
     const isTimed = !isEarlier && !request.isRead;
-    const isProposal = request.slot !== undefined;
     this.#longest = this.#longerOf(this.#longest, request, record.at);
-    if (request.isOwn && !(isProposal && record.type === 'answered'))
-      this.#own = withItem(this.#own, { node: request.node, fate: fateOf(record), us, ...toldOf(request) });
+    this.fates.addEnd(record, isEarlier, this.#longest.request === request);
     if (record.type !== 'answered') {
       counts.failed++;
       if (!isEarlier && record.type !== 'abandoned') this.counts[record.type]++;
-      if (!request.isOwn) this.#failures[fateOf(record)] = (this.#failures[fateOf(record)] ?? 0) + 1;
       if (isTimed && record.type === 'abandoned') this.#latencies.addBound(us);
       return;
     }
@@ -131,8 +114,8 @@ export class IslandTally {
     if (isEarlier) this.#earlier.longest = Math.max(this.#earlier.longest ?? 0, us);
     if (record.winner !== undefined) {
       counts.lost++;
-      this.#losers = withItem(this.#losers, { winner: record.winner, ...toldOf(request) });
-    } else if (isEarlier && isProposal) this.#lateWinners = withItem(this.#lateWinners, { us, ...toldOf(request) });
+      this.#losers = withItem(this.#losers, { winner: record.winner, ...toldOf(request, record.at) });
+    }
   }
 
   /**
@@ -144,23 +127,11 @@ export class IslandTally {
     earlier: readonly ServiceRequest[],
     doubts: readonly Doubt[],
     now: number,
-  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'promises' | 'givenUp' | keyof RowCauses> {
+  ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'claimants' | 'givenUp' | keyof RowCauses> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);
     const median = this.#latencies.estimate(0.5, waits);
-    let pending: IslandRow['pending'] = NONE;
-    let operations = this.#own;
-    let longest = this.#longest;
-    for (const request of [...earlier, ...own]) {
-      longest = this.#longerOf(longest, request, now);
-      if (request.slot !== undefined) pending = withItem(pending, toldOf(request));
-      else if (request.isOwn)
-        operations = withItem(operations, {
-          node: request.node,
-          fate: 'waiting',
-          us: now - request.at,
-          ...toldOf(request),
-        });
-    }
+    const waiting = [...earlier, ...own];
+    const longest = waiting.reduce<Wait | null>((most, request) => this.#longerOf(most, request, now), this.#longest);
     const blocked = new BlockedTally();
     for (const doubt of doubts) blocked.add(doubt, now);
     return {
@@ -171,7 +142,6 @@ export class IslandTally {
       earlier: { ...this.#earlier, waiting: earlier.length },
       longest,
       slowestRead: this.#slowestRead,
-      failures: { ...this.#failures },
       discards: [...this.#discards.values()].sort((a, b) => a.node - b.node),
       latestDiscards: this.#latestDiscards,
       blocked: blocked.blocked(),
@@ -179,9 +149,8 @@ export class IslandTally {
       chosen: this.#chosen,
       repeats: this.#repeats,
       losers: this.#losers,
-      lateWinners: this.#lateWinners,
-      pending,
-      own: operations,
+      fates: this.fates.fates(waiting, longest?.request, now),
+      snapshots: [...this.snapshots].map(([node, count]) => ({ node, count })).sort((a, b) => a.node - b.node),
       candidates: [...this.candidates].sort((a, b) => a - b),
       winners: [...this.winners].sort((a, b) => a - b),
       lastElected: this.lastElected,
@@ -193,19 +162,4 @@ export class IslandTally {
     const from = Math.max(this.#from, request.at);
     return longest !== null && longest.to - longest.from >= to - from ? longest : { request, from, to };
   }
-}
-
-function toldOf({ value = '', isOwn = false }: ServiceRequest): ToldValue {
-  return { value, isOwn };
-}
-
-function fateOf(record: EndRecord): Fate {
-  if (record.type === 'abandoned') return record.hasFailed ? 'given up' : 'lost in a crash';
-  return record.type === 'rejected' ? 'aborted' : record.type;
-}
-
-export function withItem<Item extends ToldValue>({ count, some }: Sample<Item>, item: Item): Sample<Item> {
-  if (some.length < SAMPLE_MAX) return { count: count + 1, some: [...some, item] };
-  const routine = item.isOwn ? some.findLastIndex(({ isOwn }) => !isOwn) : -1;
-  return { count: count + 1, some: routine < 0 ? some : [...some.toSpliced(routine, 1), item] };
 }

@@ -22,8 +22,17 @@ export interface Period {
   readonly dropped: number;
   /** The first violation of each check that failed in this period. */
   readonly violations: readonly FailedCheck[];
+  /** The changes of members that still wait at the end; `null` if none does. */
+  readonly memberChanges: MemberChanges | null;
   /** Those with a quorum come first. */
   readonly islands: readonly IslandRow[];
+}
+
+export interface MemberChanges {
+  /** The servers that were added, and that no decided change has made members yet. */
+  readonly joining: readonly NodeId[];
+  /** The servers that are to be removed in order. */
+  readonly leaving: readonly NodeId[];
 }
 
 export type ActKind = 'fault' | 'repair' | 'setting';
@@ -54,8 +63,6 @@ export interface IslandRow extends Island, RowCauses {
   readonly longest: Wait | null;
   /** The longest time to answer one of the row's reads; 0 if none was answered. */
   readonly slowestRead: number;
-  /** The requests, of any period, that failed here and are not the user's own, by cause. */
-  readonly failures: { readonly [fate in Fate]?: number };
   /** Ballots or campaigns begun. Pre-votes are not among them. */
   readonly campaigns: number;
   readonly preVotes: number;
@@ -80,20 +87,25 @@ export interface IslandRow extends Island, RowCauses {
   readonly repeats: (Repeat & { readonly count: number }) | null;
   /** Proposals, of any period, that were told here that another value was chosen. */
   readonly losers: Sample<ToldValue & { readonly winner: string }>;
-  /** Proposals of earlier periods that were told here that they won. */
-  readonly lateWinners: Sample<ToldValue & { readonly us: number }>;
-  /** Proposals, of any period, that wait at the end. */
-  readonly pending: Sample<ToldValue>;
-  /** The operations and failed proposals of the user or the scenario, which no other list names. */
-  readonly own: Sample<ToldValue & { readonly node: NodeId; readonly fate: Fate | 'waiting'; readonly us: number }>;
+  readonly fates: Fates;
   readonly candidates: readonly NodeId[];
-  /** The most promises that any of the row's ballots received; `null` unless a fixed number makes a quorum. */
-  readonly promises: { readonly most: number; readonly needed: number } | null;
   readonly winners: readonly NodeId[];
   /** `us` counts from the start of the period. */
   readonly lastElected: { readonly node: NodeId; readonly us: number } | null;
   /** Who believed that it led when the period began, and for how long; `us` is `null` if it still does. */
   readonly incumbents: readonly { readonly node: NodeId; readonly us: number | null }[];
+  /** Who believes at the end that it leads. */
+  readonly claimants: readonly Claimant[];
+  /** The servers that installed snapshots which others had sent them, and how many each. */
+  readonly snapshots: readonly { readonly node: NodeId; readonly count: number }[];
+}
+
+export interface Claimant {
+  readonly node: NodeId;
+  /** Whether a leader of a higher rank has been elected. */
+  readonly isReplaced: boolean;
+  /** Whether it is the leader that can exchange messages with a quorum. */
+  readonly isServing: boolean;
 }
 
 /** The part of a request's wait that lies within one period. */
@@ -103,7 +115,43 @@ export interface Wait {
   readonly to: number;
 }
 
-export type Fate = 'answered' | 'refused' | 'aborted' | 'given up' | 'lost in a crash';
+export type Fate =
+  /** An operation has its result. */
+  | 'answered'
+  /** A proposal was told that it won, in its own period or in a later one, or that another value did. */
+  | 'won'
+  | 'won late'
+  | 'lost'
+  | 'refused'
+  | 'aborted'
+  | 'given up'
+  | 'lost in a crash'
+  /** It is chosen, but its asker crashed or gave up without an answer. */
+  | 'unheard'
+  | 'waiting'
+  /** It is chosen, and still waits for its answer. */
+  | 'chosen';
+
+export type RequestsByFate = { readonly [fate in Fate]?: Sample<ToldRequest> };
+
+/** What became of the requests, of any period, that ended on an island or still wait there. */
+export interface Fates {
+  /** Those of the user or the scenario. */
+  readonly own: RequestsByFate;
+  /** Those of built-in clients, without the ones that were simply answered. */
+  readonly others: RequestsByFate;
+  /** That of the row's `longest`. */
+  readonly longest: Fate | null;
+}
+
+export interface ToldRequest extends ToldValue {
+  readonly node: NodeId;
+  readonly at: number;
+  /** Its whole wait, up to its end or that of the period. */
+  readonly us: number;
+  /** The transaction ID that it was answered with. */
+  readonly id?: number;
+}
 
 /** What became of the requests that were waiting when the period began. */
 export interface EarlierRequests {
@@ -121,6 +169,8 @@ export interface CatchUp {
   readonly learned: number;
   /** Those of them that it learned from the votes for a ballot of its own, and so was not told. */
   readonly own: number;
+  /** The later decisions that it had come to lack as well, and learned with them. */
+  readonly later: number;
   /** All that it lacks, later decisions included; 0 once it has those that it began without. */
   readonly left: number;
   /** From the start of the period to the last one learned. */

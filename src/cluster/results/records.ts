@@ -4,14 +4,23 @@ import type { Candidacy } from '#protocols/kit/face/election.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Diagnosis } from './cause/cause.ts';
 import type { Change } from './changes.ts';
-import type { DiscardedEntry, FailedCheck, Island, Repeat, ToldValue } from './period.ts';
+import type { DiscardedEntry, FailedCheck, Island, MemberChanges, Repeat, ToldValue } from './period.ts';
 import type { ServiceRequest } from './service-request.ts';
 
 export type { ServiceRequest };
 
 export type RequestEnd =
-  /** `winner` is the value that was chosen instead of the proposed one, and `found` what a program had under the key. */
-  | { readonly type: 'answered'; readonly timedOut: boolean; readonly winner?: string; readonly found?: string }
+  /**
+   * `winner` is the value that was chosen instead of the proposed one, `found` what a program had under the key, and
+   * `id` the ID of a transaction that the user began.
+   */
+  | {
+      readonly type: 'answered';
+      readonly timedOut: boolean;
+      readonly winner?: string;
+      readonly found?: string;
+      readonly id?: number;
+    }
   /** The requesting node crashed or, if `hasFailed` is set, gave up. An answer would have taken longer. */
   | { readonly type: 'abandoned'; readonly hasFailed?: true }
   /** The server would not take the request, or a program replied with an error. */
@@ -40,7 +49,8 @@ export interface Doubt {
 
 export type RecordBody =
   | ({ readonly request: ServiceRequest } & ({ readonly type: 'asked' } | RequestEnd))
-  | ({ readonly type: 'decided' } & Decision)
+  /** `requests` are those that asked for the value, and have had no answer. */
+  | ({ readonly type: 'decided'; readonly requests: readonly ServiceRequest[] } & Decision)
   | ({ readonly type: 'aborted' } & Decision)
   /** A second value was chosen in a slot, or a transaction got a second outcome. */
   | { readonly type: 'conflict'; readonly node: NodeId; readonly value: string | undefined; readonly isAbort?: boolean }
@@ -50,15 +60,19 @@ export type RecordBody =
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */
   | { readonly type: 'fault'; readonly nodes: readonly NodeId[] }
   /** A `campaign` is a ballot, or a candidacy in an election. */
-  | { readonly type: 'campaign' | 'pre-vote' | 'elected' | 'resigned'; readonly node: NodeId; readonly candidacy?: Candidacy }
-  /** The ballot that began at event `since` has received another promise. */
-  | { readonly type: 'promised'; readonly node: NodeId; readonly since: number; readonly count: number }
-  /** A server has learned `count` of the decisions that it lacked at the last act. `own` and `left` are as in `CatchUp`. */
+  | { readonly type: 'campaign' | 'pre-vote' | 'resigned'; readonly node: NodeId; readonly candidacy?: Candidacy }
+  /** `replaced` has the leaders, the new one included, that now believe in a lower rank than another does. */
+  | { readonly type: 'elected'; readonly node: NodeId; readonly replaced: readonly NodeId[] }
+  /** A server has installed a snapshot that another sent. */
+  | { readonly type: 'snapshot'; readonly node: NodeId }
+  | { readonly type: 'members'; readonly waiting: MemberChanges | null }
+  /** A server has learned `count` of the decisions that it lacked at the last act. The rest is as in `CatchUp`. */
   | {
       readonly type: 'learned';
       readonly node: NodeId;
       readonly count: number;
       readonly own: number;
+      readonly later: number;
       readonly left: number;
     }
   /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */

@@ -2,26 +2,50 @@ import type { RunEvent } from '../events/events.ts';
 import { slotAskedIn } from '../world/user-request.ts';
 import type { World } from '../world/world.ts';
 import { isAborted } from '#protocols/kit/face/face.ts';
-import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { idOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import type { ClientConfig } from '#protocols/log-service/client/config.ts';
-import { describeOperation, didNotHappen, isUserSession, type Operation } from '#protocols/log-service/operation.ts';
+import { operationIn } from '#protocols/log-service/command.ts';
+import {
+  describeOperation,
+  didNotHappen,
+  isUserSession,
+  type ObservedResult,
+  type Operation,
+} from '#protocols/log-service/operation.ts';
 import type { AddRecord, RequestEnd, ServiceRequest } from './records.ts';
 
 type EventOf<Type> = Extract<RunEvent, { type: Type }>;
 /** A proposal's request number, or an operation's client, session and sequence. */
 type Key = number | string;
 
+const ABANDONED_MAX = 64;
+
 /** Follows each proposal and operation until its asker knows the outcome, or stops waiting for it. */
 export class RequestWatch {
   readonly #protocol: AnyProtocol;
   readonly #add: AddRecord;
   readonly #waiting: Map<Key, ServiceRequest>;
+  /** The latest requests whose asker crashed or gave up. Their values may yet be chosen. */
+  readonly #abandoned: Map<Key, ServiceRequest>;
 
   constructor(protocol: AnyProtocol, add: AddRecord, from?: RequestWatch) {
     this.#protocol = protocol;
     this.#add = add;
     this.#waiting = new Map(from && from.#waiting);
+    this.#abandoned = new Map(from && from.#abandoned);
+  }
+
+  /** Returns the requests that asked for a value which is now chosen, and have had no answer. */
+  askersOf(slot: number, value: string): ServiceRequest[] {
+    if (!this.#protocol.leaders)
+      return [...this.#waiting.values(), ...this.#abandoned.values()].filter(
+        (one) => one.slot === slot && one.value === value,
+      );
+    const operation = operationIn(value);
+    const key = operation === null ? '' : `${operation.session}#${operation.sequence}`;
+    const request = this.#waiting.get(key) ?? this.#abandoned.get(key);
+    return request === undefined ? [] : [request];
   }
 
   take(event: RunEvent, world: World): void {
@@ -37,7 +61,9 @@ export class RequestWatch {
         const request = this.#waiting.get(key);
         const timedOut = event.at - (request?.at ?? 0) >= (world.config as ClientConfig).clientTimeout;
         const found = request?.operation && (JSON.parse(event.result) as { readonly value?: string | null }).value;
-        const answer = { type: 'answered', timedOut, ...(found && { found }) } as const;
+        const result = request?.isOwn ? (JSON.parse(event.result) as ObservedResult) : null;
+        const id = result?.type === 'begun' && { id: result.transaction };
+        const answer = { type: 'answered', timedOut, ...(found && { found }), ...id } as const;
         return this.#end(key, didNotHappen(event.result) ? { type: 'refused' } : answer);
       }
       case 'abandon':
@@ -59,7 +85,8 @@ export class RequestWatch {
     const body = JSON.parse(text);
     if (body.type !== 'propose') return;
     const slot = slotAskedIn(world, body)!;
-    this.#ask(request, { node, at, isRead: false, value: body.value, slot, isOwn: client !== 'client' });
+    const chosen = world.chosen.get(slot)?.value === body.value && ({ wasChosen: true } as const);
+    this.#ask(request, { node, at, isRead: false, value: body.value, slot, isOwn: client !== 'client', ...chosen });
   }
 
   #onReply({ request: key, reply, at }: EventOf<'reply'>): void {
@@ -93,10 +120,13 @@ export class RequestWatch {
     const request = this.#waiting.get(key);
     if (request === undefined) return;
     this.#waiting.delete(key);
+    if (end.type === 'abandoned') this.#abandoned.set(key, request);
+    if (this.#abandoned.size > ABANDONED_MAX) this.#abandoned.delete(this.#abandoned.keys().next().value!);
     this.#add({ request, ...end });
   }
 }
 
+/** An operation's text in a log begins like this. */
 function keyOf({ node, session, sequence }: EventOf<'invoke' | 'return' | 'abandon'>): string {
-  return `${node}.${session}.${sequence}`;
+  return `${idOf(node)}.${session}#${sequence}`;
 }

@@ -1,4 +1,4 @@
-import type { EventPlace, RunEvent } from '../events/events.ts';
+import { isStep, type EventPlace, type RunEvent } from '../events/events.ts';
 import { repeatRevealedBy } from '../world/repeats.ts';
 import type { ChosenWorld, World } from '../world/world.ts';
 import { isAborted } from '#protocols/kit/face/face.ts';
@@ -7,6 +7,7 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { operationIn } from '#protocols/log-service/command.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { withNames } from '#util/names.ts';
+import { withReleasedWording } from '#util/released-wording.ts';
 import { CampaignWatch } from './campaigns.ts';
 import { CatchUpWatch } from './catch-up.ts';
 import { CauseWatch } from './cause/cause-watch.ts';
@@ -16,6 +17,8 @@ import { DoubtWatch } from './doubts.ts';
 import { struckBy } from './faults.ts';
 import { islandsIn, promisesNeeded } from './islands.ts';
 import { leadershipIn, type ErasedServers, type Leadership } from './leadership.ts';
+import { memberChangesAfter } from './member-changes.ts';
+import type { MemberChanges } from './period.ts';
 import type { RecordBody, ServiceRecord } from './records.ts';
 import { RequestWatch } from './requests.ts';
 import { stallsAfter, type Stalls } from './stalls.ts';
@@ -60,6 +63,9 @@ export class ServiceLog {
   /** The leadership that takes over from `at` on, once that instant is complete. */
   private afterStalls: { readonly at: number; readonly leadership: Leadership } | null = null;
   private chosenCount = 0;
+  private memberChanges: MemberChanges | null = null;
+  /** Whether the step that is being read is a server's start, in which it loads a snapshot of its own. */
+  private isStarting = false;
 
   /** @param from the world before the first event, or a log to copy */
   constructor(from: World | ServiceLog) {
@@ -122,14 +128,20 @@ export class ServiceLog {
     if (world.chosenCount > this.chosenCount || chosen.length > 0) this.followDecisions(event, world, chosen);
     else if (event.type === 'decided') this.followSecondOutcome(event, world);
     this.catchUps.take(event, world);
+    // A change of members ends the period in which it waited, and begins with the one that it names.
+    if (event.type !== 'added') this.followMembers(event, world);
     // The act comes first, so that older requests that a crash loses are told in the crash's period.
     if (mayBeAct(event)) this.followActs(event, world);
     else if (event.type === 'violation')
       this.record({ type: 'violation', found: { check: event.check, slot: event.slot, text: event.text } });
     else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
       this.record({ type: 'dropped' });
+    if (event.type === 'added') this.followMembers(event, world);
+    if (isStep(event.type)) this.isStarting = event.type === 'start';
+    else if (event.type === 'apply' && event.by === 'snapshot' && !this.isStarting)
+      this.record({ type: 'snapshot', node: event.node });
     this.requests.take(event, world);
-    this.campaigns.take(event);
+    this.campaigns.take(event, world);
     this.discards?.take(event, world, chosen);
     this.doubts?.take(event);
     if (this.protocol.leaders) this.followLeaders(event, world);
@@ -144,7 +156,7 @@ export class ServiceLog {
     const origin = event.type === 'given' ? 'given' : isReported && world.votes !== null ? 'belief' : 'votes';
     this.chosenCount = world.chosenCount;
     for (const { slot, value, sort, conflict } of isReported ? [world.chosen.get(event.slot)!] : chosen) {
-      if (conflict === null) this.catchUps.decided(slot, origin === 'given' ? null : node, world);
+      if (conflict === null) this.catchUps.decided(slot, origin === 'given' ? null : node, world, this.conditions.down);
       if (sort !== 'command') continue;
       if (conflict === null && this.isRetry(value)) {
         const repeat = origin === 'votes' && repeatRevealedBy(world, slot);
@@ -153,8 +165,18 @@ export class ServiceLog {
       }
       const told = this.protocol.leaders ? undefined : (conflict?.value ?? face.outcome?.(value).value ?? value);
       if (conflict !== null) this.record({ type: 'conflict', node, value: told });
-      else this.record({ type: isAborted(face, value) ? 'aborted' : 'decided', count: 1, node, value: told, origin });
+      else if (isAborted(face, value)) this.record({ type: 'aborted', count: 1, node, value: told, origin });
+      else {
+        const requests = this.requests.askersOf(slot, told ?? value);
+        this.record({ type: 'decided', count: 1, node, value: told, origin, requests });
+      }
     }
+  }
+
+  private followMembers(event: RunEvent, world: World): void {
+    const waiting = memberChangesAfter(this.memberChanges, event, world);
+    if (waiting !== this.memberChanges) this.record({ type: 'members', waiting });
+    this.memberChanges = waiting;
   }
 
   /** Each node decides a transaction for itself, so a broken protocol can both commit and abort it. Both count. */
@@ -179,7 +201,7 @@ export class ServiceLog {
   private followActs(event: RunEvent, world: World): void {
     const nodes = struckBy(event);
     if (nodes !== null) this.record({ type: 'fault', nodes });
-    const changes = withNames(world.names, () => changesOf(this.conditions, event, world));
+    const changes = withNames(world.names, () => withReleasedWording(() => changesOf(this.conditions, event, world)));
     this.conditions = conditionsIn(world, this.conditions, event);
     if (changes.length > 0) this.recordAct(changes, world, event.type === 'crash' ? event.node : null);
   }

@@ -13,6 +13,8 @@ export interface ServiceRequest {
   readonly slot?: number;
   /** Whether the user or the scenario made it, and not a built-in client. */
   readonly isOwn?: boolean;
+  /** Set if a proposal's value was chosen in its slot before it was made. */
+  readonly wasChosen?: true;
   /** Only for a program, whose clients never send an operation again. */
   readonly operation?: Operation;
 }

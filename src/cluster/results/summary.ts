@@ -1,6 +1,7 @@
 /** The numbers that describe a cluster's service. Times are virtual µs. */
-import { isClient } from '#protocols/kit/protocol.ts';
+import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { Latencies, type Estimate } from './latencies.ts';
+import type { MemberChanges } from './period.ts';
 import type { ServiceRequest, ServiceRecord } from './service-log.ts';
 
 /** With fewer samples, the 99th percentile would be just the maximum. */
@@ -41,8 +42,10 @@ export interface Service {
   readonly firstAnswer: number | null;
   /** The longest time without service; `null` if no request waited after start-up. */
   readonly outage: ServiceSpan | null;
-  /** The longest time from the loss of a leader to the next one; `null` if none was lost. */
+  /** The longest time from the loss of a leader to the next one; `null` if the same one has led throughout. */
   readonly failover: ServiceSpan | null;
+  /** The changes of members that still wait; absent if none does. */
+  readonly memberChanges?: MemberChanges;
 }
 
 export function latencyIn({ latency }: Service, figure: LatencyFigure): Estimate | null {
@@ -82,13 +85,19 @@ export class ServiceTally {
   readonly #gaps: ServiceSpan[] = [];
   #gapsUs = 0;
   #failover: ServiceSpan | null = null;
+  /** The latest leader that could reach a quorum, and whether it has crashed or stepped down since. */
+  #leader: { readonly node: NodeId; isGone: boolean } | null = null;
+  #memberChanges: MemberChanges | null = null;
 
   add(record: ServiceRecord): void {
     if (record.type === 'decided') this.decisions += record.count;
     else if (record.type === 'aborted') this.aborts += record.count;
     else if (record.type === 'campaign') this.campaigns++;
     else if (record.type === 'fault') this.#startUpEnd = Math.min(this.#startUpEnd, record.at);
-    else if (record.type === 'leader') this.#addLeader(record.at, record.leader !== null);
+    else if (record.type === 'leader') this.#addLeader(record.at, record.leader);
+    else if (record.type === 'resigned') this.#addGone(record.node);
+    else if (record.type === 'act') this.#addGone(record.crashed);
+    else if (record.type === 'members') this.#memberChanges = record.waiting;
     else if ('request' in record) this.#addRequest(record);
   }
 
@@ -104,7 +113,8 @@ export class ServiceTally {
       // If no write was ever answered, the start-up counts as the outage.
       outage:
         samples === 0 ? longer(this.#longestWait, after(0, wait)) : longer(this.#outage, after(this.#startUpEnd, wait)),
-      failover: this.#gaps.length === 0 ? null : longer(this.#failover, spanOf(this.#gapFrom, now, true)),
+      failover: longer(this.#failover, this.#leader?.isGone ? spanOf(this.#gapFrom, now, true) : null),
+      ...(this.#memberChanges && { memberChanges: this.#memberChanges }),
     };
   }
 
@@ -142,11 +152,17 @@ export class ServiceTally {
     };
   }
 
-  #addLeader(at: number, leads: boolean): void {
-    const gap = spanOf(this.#gapFrom, at, false);
-    this.#gapFrom = leads ? null : at;
+  #addGone(node: NodeId | null): void {
+    if (this.#leader?.node === node) this.#leader.isGone = true;
+  }
+
+  #addLeader(at: number, node: NodeId | null): void {
+    const [gap, old] = [spanOf(this.#gapFrom, at, false), this.#leader];
+    this.#gapFrom = node === null ? at : null;
+    if (node !== null) this.#leader = { node, isGone: false };
     if (gap === null) return;
-    if (this.#gaps.length > 0) this.#failover = longer(this.#failover, gap);
+    // A leader that only had to wait for its quorum has not failed over.
+    if (old !== null && (old.isGone || old.node !== node)) this.#failover = longer(this.#failover, gap);
     this.#gapsUs += gap.us;
     if (this.#gaps.push(gap) > GAPS_MAX) this.#gaps.shift();
   }

@@ -1,6 +1,7 @@
-import { latencyText } from '#util/format.ts';
+import { clockText, latencyText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
 import { estimateText } from './latencies.ts';
+import { memberChangesText } from './member-changes.ts';
 import { latencyIn, P99_SAMPLES_MIN, type LatencyFigure, type Service, type ServiceSpan } from './summary.ts';
 
 interface ServiceFact {
@@ -9,7 +10,7 @@ interface ServiceFact {
 }
 
 /** Has the words of the table of periods. @param aborts counts transactions, also those whose request was lost before */
-export function serviceFacts(service: Service, aborts: number, moment = latencyText): ServiceFact[] {
+export function serviceFacts(service: Service, aborts: number, moment = clockText): ServiceFact[] {
   const { answered, aborted = 0, unfinished, waiting, timedOut, latency, firstAnswer, outage, failover } = service;
   const late = timedOut === 0 ? '' : ` (${timedOut} after the client's timeout)`;
   const failed = unfinished - waiting + aborted;
@@ -23,6 +24,7 @@ export function serviceFacts(service: Service, aborts: number, moment = latencyT
     Latency: latency && latencySummary(service),
     'Longest outage': outage && spanText(outage, moment),
     'Longest failover': failover && spanText(failover, moment),
+    Members: service.memberChanges ? memberChangesText(service.memberChanges, true) : null,
   };
   return Object.entries(facts).flatMap(([label, text]) => (text === null ? [] : [{ label, text }]));
 }

@@ -72,17 +72,20 @@ export function breachHeadline(
     .replace('{slot}', `${slotWord(faceOf(protocol), protocol)} ${slot}`);
 }
 
-/** Tells violations briefly, for a view that has the facts elsewhere: the cause, then the harm. */
-export function breachSentences(
+/**
+ * Tells violations in one sentence, for a view that has the facts elsewhere: the cause and the harm.
+ * @param violations at least one
+ */
+export function breachSentence(
   protocol: Parameters<typeof breachHeadline>[0],
   violations: readonly Parameters<typeof breachHeadline>[1][],
-): string[] {
-  if (violations.length === 0) return [];
+): string {
   const { cause, harm } = tellViolations(protocol, violations);
-  const told = harm === null || harm === cause ? [cause] : [cause, harm];
-  const sentences = told.map((one) => `${breachHeadline(protocol, one)}.`);
-  return [
-    'A rule was broken.',
-    ...(violations.indexOf(told.at(-1)!) < violations.indexOf(cause) ? sentences.reverse() : sentences),
-  ];
+  const clauses = violations.flatMap((one) => {
+    const template = breachOf(protocol, one.check)?.headline;
+    if ((one !== cause && one !== harm) || template === undefined) return [];
+    const text = breachHeadline(protocol, one);
+    return template.startsWith('{node}') && /^n\d/.test(one.text) ? text : `${text[0]!.toLowerCase()}${text.slice(1)}`;
+  });
+  return `A rule was broken${clauses.length > 0 ? `: ${clauses.join(', and ')}` : ''}.`;
 }

@@ -19,7 +19,7 @@ export const protocolValue = choice(
   matchProtocol,
 );
 export const systemValue = choice(systemNames);
-const reportParts = ['story', 'steps', 'all', ...logGroups] as const;
+const reportParts = ['story', 'whole-story', 'steps', 'all', ...logGroups] as const;
 export type ReportPart = (typeof reportParts)[number];
 const partsValue = list(choice(reportParts, (given) => matchName(`${given}s`, logGroups)));
 export const groupsValue = list(choice(logGroups, (given) => matchName(`${given}s`, logGroups)));

@@ -23,19 +23,24 @@ export class AccountReport {
   readonly #world: World;
   readonly #protocol: AnyProtocol;
   readonly #mode: StoryMode;
+  readonly #isWhole: boolean;
   readonly #log: ServiceLog;
   readonly #account: Account;
   readonly #live: LiveStory | null;
   #chosenCount = 0;
 
-  /** @param world the report's world, before the first event */
-  constructor(world: World, protocol: AnyProtocol, mode: StoryMode) {
+  /**
+   * @param world the report's world, before the first event
+   * @param isWhole whether a period may have more than three sentences
+   */
+  constructor(world: World, protocol: AnyProtocol, mode: StoryMode, isWhole = false) {
+    this.#isWhole = isWhole;
     this.#world = world;
     this.#protocol = protocol;
     this.#mode = mode;
     this.#log = new ServiceLog(world);
     this.#account = new Account(world);
-    this.#live = mode === 'live' ? new LiveStory(this.#account, protocol) : null;
+    this.#live = mode === 'live' ? new LiveStory(this.#account, protocol, isWhole) : null;
     this.#drain();
   }
 
@@ -55,7 +60,7 @@ export class AccountReport {
 
   /** Returns what is left to tell when the run ends at `at` (µs). */
   story(at: number): readonly string[] {
-    if (this.#mode === 'end') return ['', ...storyLines(this.#account.periods(at), this.#protocol)];
+    if (this.#mode === 'end') return ['', ...storyLines(this.#account.periods(at), this.#protocol, this.#isWhole)];
     return this.#live?.lines(at, true) ?? NO_LINES;
   }
 

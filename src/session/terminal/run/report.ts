@@ -126,8 +126,8 @@ export class RunReport {
     this.#world = createUnshownWorld(header, header.engine >= ENGINE_VOTES ? 'votes' : 'learners');
     const { only, json, isWatched } = options;
     this.#groups = logGroups.filter((group) => only.includes(group) || only.includes('all'));
-    const story = json || !only.includes('story') ? 'none' : isWatched ? 'live' : 'end';
-    this.#account = new AccountReport(this.#world, this.#protocol, story);
+    const story = json || !tellsStory(only) ? 'none' : isWatched ? 'live' : 'end';
+    this.#account = new AccountReport(this.#world, this.#protocol, story, only.includes('whole-story'));
     const periods = () => this.#account.periods(this.#world.at);
     this.#steps = only.includes('steps') ? new StepPrinter(this.#world, this.#protocol, periods, options) : null;
     this.#recheck = createRecheck(header, this.#protocol);
@@ -462,7 +462,7 @@ export class RunReport {
 
   #line(text: string, mayWrap = true): void {
     // The summary below a story or a table of steps keeps to its width.
-    const wraps = mayWrap && (this.#options.only.includes('story') || this.#world.byHand);
+    const wraps = mayWrap && (tellsStory(this.#options.only) || this.#world.byHand);
     const line = printableLine(text);
     this.#options.write(`${wraps ? wrap(line, HANGING).join('\n') : line}\n`);
   }
@@ -515,4 +515,8 @@ function ascending(nodes: Iterable<NodeId>): NodeId[] {
 
 function count(number: number, word: string): string {
   return `${number} ${word}${number === 1 ? '' : 's'}`;
+}
+
+function tellsStory(only: readonly ReportPart[]): boolean {
+  return only.includes('story') || only.includes('whole-story');
 }

@@ -115,7 +115,7 @@ describe('options', () => {
     [['run', '--speed', '1/0'], '--speed must be'],
     [['run', '--speed', '1/2/4'], '--speed must be'],
     [['run', '--host', 'cloud'], '--host must be threads or inline, not "cloud"'],
-    [['run', '--only', 'gossip'], '--only must be one of story, steps, all, messages, decisions'],
+    [['run', '--only', 'gossip'], '--only must be one of story, whole-story, steps, all, messages, decisions'],
     [['run', '--out', ''], '--out must be the name of a file'],
     [['run', '--until-event', '5'], "unknown option '--until-event'"],
     [['replay'], 'missing required argument'],

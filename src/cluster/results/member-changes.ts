@@ -1,0 +1,30 @@
+/** Follows the changes of members that have been asked for, and have not happened yet. */
+import type { RunEvent } from '../events/events.ts';
+import type { World } from '../world/world.ts';
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { sameJson } from '#util/json.ts';
+import type { MemberChanges } from './period.ts';
+
+/** Returns `old` itself if the event changes nothing, and `null` if nothing waits. @param world the state after the event */
+export function memberChangesAfter(old: MemberChanges | null, event: RunEvent, world: World): MemberChanges | null {
+  const { type } = event;
+  if (type !== 'added' && type !== 'removed' && type !== 'members' && type !== 'retiring') return old;
+  let joining = old?.joining ?? [];
+  if (type === 'added') joining = [...joining, event.node];
+  else if (type === 'removed') joining = joining.filter((node) => node !== event.node);
+  else if (type === 'members') joining = joining.filter((node) => !world.members?.members.includes(node));
+  const next = { joining, leaving: [...world.retiring.keys()] };
+  if (joining.length + next.leaving.length === 0) return null;
+  return sameJson(old, next) ? old : next;
+}
+
+/** `n5 has not become a member, and the removal of n3 is still waiting` */
+export function memberChangesText({ joining, leaving }: MemberChanges, isCurrent: boolean): string {
+  const have = !isCurrent ? 'had' : joining.length === 1 ? 'has' : 'have';
+  return [
+    ...(joining.length > 0
+      ? [`${nodeList(joining)} ${have} not become ${joining.length === 1 ? 'a member' : 'members'}`]
+      : []),
+    ...(leaving.length > 0 ? [`the removal of ${nodeList(leaving)} ${isCurrent ? 'is' : 'was'} still waiting`] : []),
+  ].join(', and ');
+}

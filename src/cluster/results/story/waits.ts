@@ -1,0 +1,124 @@
+/** Who waited, and why. The reason is the island's diagnosis, which is only worded here. */
+import { nodeList } from '#protocols/kit/face/listing.ts';
+import { nameOf } from '#protocols/kit/protocol.ts';
+import { faceOf } from '#protocols/kits.ts';
+import { capital, latencyText } from '#util/format.ts';
+import { causeClause } from '../cause/cause-text.ts';
+import { toldOf } from '../fates.ts';
+import type { Fate, IslandRow, Sample, ToldRequest } from '../period.ts';
+import { sideOf } from './decisions.ts';
+import { fateClause, namedOf, requestsText, together } from './fates.ts';
+import { be, facts, have, quorumWords, valuesText, was, type Fact, type Telling } from './words.ts';
+
+export function waitFacts(telling: Telling): Fact[] {
+  const { islands } = telling.period;
+  // Servers that are all down on an island of their own are no news.
+  const lacking = islands.filter(
+    ({ quorum, nodes, down, clients }) =>
+      !quorum && (islands.length === 1 || nodes.length > down.length || clients.length > 0),
+  );
+  return [
+    ...islands.flatMap((row) => (row.quorum ? stallFacts(row, telling) : [])),
+    ...(lacking.length > 0 ? lackFacts(lacking, telling) : []),
+    ...islands.flatMap((row) => blockedFacts(row, telling)),
+  ];
+}
+
+/** Tells the longest wait on an island that has a quorum or, if that was no stall, what keeps it from answering. */
+function stallFacts(row: IslandRow, telling: Telling): Fact[] {
+  const { cause, hasStalled, longest, fates } = row;
+  const { protocol, isCurrent } = telling;
+  if (cause === null) return [];
+  const fate = fates.longest;
+  if (!hasStalled || longest === null || fate === null) {
+    const why = causeClause(cause, protocol, isCurrent);
+    const cannot = `${capital(sideOf(row, telling).who)} ${isCurrent ? 'cannot' : 'could not'} answer: ${why}.`;
+    // That there is no leader has a sentence of its own.
+    return waitingFacts([row], why, telling) ?? facts('waited', 65, cause.kind !== 'no-leader' && cannot);
+  }
+  const { request, to } = longest;
+  const own = fates.own[fate]?.some.find(
+    ({ node, at, value }) => node === request.node && at === request.at && value === request.value,
+  );
+  const one = { count: 1, some: [own ?? toldOf(request, to)] };
+  const what = request.value === undefined ? `a request of ${nameOf(request.node)}` : requestsText(one);
+  const isOpen = fate === 'waiting' || fate === 'chosen';
+  // A wait that ends in an answer is told whole.
+  const isWhole = fate === 'answered' || fate === 'won late';
+  const text = isWhole ? fateClause(fate, one, telling, true, what) : waitedClause(what, one, fate, telling);
+  const why = causeClause(cause, protocol, isOpen && isCurrent);
+  return [
+    { topic: 'waited', weight: 100, text: `${capital(text)}: ${why}.`, tells: isOpen || isWhole ? one.some : [] },
+  ];
+}
+
+/** The islands without a quorum share a sentence. */
+function lackFacts(rows: readonly IslandRow[], telling: Telling): Fact[] {
+  const { protocol, period, isCurrent } = telling;
+  const [{ nodes, down, clients, causeAtEnd }] = rows as [IslandRow];
+  const { one, none } = quorumWords(protocol);
+  const isAll = period.islands.every(({ quorum }) => !quorum);
+  const { who, count } = sideOf(rows[0]!, telling);
+  let lack = `${who} ${have(telling, count)} ${none}`;
+  if (isAll && period.islands.length > 1) lack = `no island ${have(telling, 1)} ${one}`;
+  else if (rows.length > 1) lack = `${rows.length} islands ${have(telling, rows.length)} ${none}`;
+  else if (nodes.length === down.length)
+    lack = isAll
+      ? `every server ${be(telling, 1)} down`
+      : `${nodeList(clients)} ${isCurrent ? 'can' : 'could'} reach no server`;
+  const why =
+    rows.length === 1 && nodes.length > down.length && causeAtEnd !== null
+      ? causeClause(causeAtEnd, protocol, isCurrent)
+      : null;
+  return (
+    waitingFacts(rows, why ?? lack, telling) ??
+    facts('waited', isAll ? 92 : 55, `${capital(lack)}${why === null ? '' : `: ${why}`}.`)
+  );
+}
+
+/** Tells the requests that wait on these islands at the end; `null` if none has waited yet. */
+function waitingFacts(rows: readonly IslandRow[], why: string, telling: Telling): Fact[] | null {
+  const all = (['waiting', 'chosen'] as const).flatMap((fate): Fact[] => {
+    const waiting = together(rows.flatMap(({ fates }) => [fates.own[fate], fates.others[fate]]));
+    if (
+      telling.period.isByHand ||
+      telling.period.to === telling.period.from ||
+      waiting.some.every(({ us }) => us === 0)
+    )
+      return [];
+    const text = `${capital(waitedClause(requestsText(waiting), waiting, fate, telling))}: ${why}.`;
+    return [{ topic: 'waited', weight: fate === 'waiting' ? 98 : 96, text, tells: namedOf(waiting) }];
+  });
+  return all.length === 0 ? null : all;
+}
+
+/** `clover has waited 22 s`. Like *Results*, it gives the part of the wait that lies in the period. */
+function waitedClause(what: string, { count, some }: Sample<ToldRequest>, fate: Fate, telling: Telling): string {
+  const { period, protocol, isCurrent } = telling;
+  const { outcome, words } = faceOf(protocol);
+  // Each sample begins with its oldest request.
+  const { at, us } = some.reduce((most, one) => (one.us > most.us ? one : most));
+  const time = `${count > 1 ? 'up to ' : ''}${latencyText(at + us - Math.max(at, period.from))}${at < period.from ? ' more' : ''}`;
+  const waited = `${isCurrent && (fate === 'waiting' || fate === 'chosen') ? `${have(telling, count)} ` : ''}waited ${time}`;
+  if (fate !== 'chosen') return `${what} ${waited}`;
+  return `${what} ${be(telling, count)} ${outcome ? 'committed' : words.chosen}, but ${waited} for an answer`;
+}
+
+function blockedFacts({ unblocked, blocked }: IslandRow, telling: Telling): Fact[] {
+  return [unblocked, blocked].flatMap((one) => {
+    const { nodes, transactions, least, most } = one;
+    if (nodes.length === 0) return [];
+    // The timeout sets them apart from a participant that waited almost as long.
+    const [state, span] =
+      one === blocked
+        ? [`${be(telling, nodes.length)} still blocked`, 'after']
+        : [`timed out and ${was(nodes.length)} blocked`, 'for'];
+    const upTo = latencyText(least) === latencyText(most) ? '' : 'up to ';
+    const time = telling.period.isByHand || most === 0 ? '' : ` ${span} ${upTo}${latencyText(most)}`;
+    return facts(
+      'after',
+      89,
+      `${nodeList(nodes)} ${state}${time}, waiting for the outcome of ${valuesText(transactions, 'transaction')}.`,
+    );
+  });
+}
