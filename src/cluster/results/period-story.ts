@@ -71,9 +71,10 @@ function weightiest(all: readonly Fact[], count: number): Fact[] {
     told.push(
       all.filter((one) => !told.includes(one)).reduce((best, one) => (weightOf(one) > weightOf(best) ? one : best)),
     );
-  return all.filter((one) => told.includes(one));
+  return told;
 }
 
 function inOrder(some: readonly Fact[]): string[] {
-  return TOPICS.flatMap((topic) => some.filter((one) => one.topic === topic).map(({ text }) => text));
+  const sorted = some.toSorted((a, b) => TOPICS.indexOf(a.topic) - TOPICS.indexOf(b.topic) || b.weight - a.weight);
+  return sorted.map(({ text }) => text);
 }

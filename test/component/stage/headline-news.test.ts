@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
 import { useWhy } from '#renderer/stores/why.ts';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
-import { periodStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#cluster/results/period-story.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';
@@ -57,8 +57,8 @@ describe('an adoption', () => {
     expect(recoveryOf(preparing.world, preparing.period)).toBeNull();
     const { world, period, protocol } = ended(late(value));
     expect(recoveryOf(world, period)?.lead ?? '').toBe('');
-    expect(periodStory(period, protocol)).toContain('n5 learned 1 value from its own ballot.');
-    expect(periodStory(period, protocol).join()).not.toContain('caught up');
+    expect(wholeStory(period, protocol)).toContain('n5 learned 1 value from its own ballot.');
+    expect(wholeStory(period, protocol).join()).not.toContain('caught up');
   });
 
   it('is explained from the latest ballot back to the first', () => {

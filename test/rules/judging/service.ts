@@ -102,7 +102,10 @@ export const service: RuleTable = {
     {
       rule: 'a partition cuts a leader off',
       edit: ['connected(world.groups, a, b) &&', ''],
-      test: ['unit/features/experiments/compare/service.test.ts', 'failover starts immediately after %s'],
+      test: [
+        'unit/features/experiments/compare/service.test.ts',
+        'the time without a leader starts immediately after %s',
+      ],
     },
     {
       rule: 'a leader must reach its quorum',
@@ -269,8 +272,13 @@ export const service: RuleTable = {
     },
     {
       rule: 'the first election is no failover',
-      edit: ['if (this.#gaps.length > 0) this.#failover', 'this.#failover'],
+      edit: ['old !== null && (old.isGone', 'old === null || (old.isGone'],
       test: ['unit/cluster/results/summary.test.ts', 'the first election is no failover'],
+    },
+    {
+      rule: 'a leader that only waited for its quorum has not failed over',
+      edit: ['(old.isGone || old.node !== node)', 'true'],
+      test: ['unit/cluster/results/summary.test.ts', 'a failover needs the loss of the leader: %s'],
     },
   ],
   'src/session/terminal/program/required-recovery.ts': [

@@ -9,9 +9,9 @@ import { after, be, facts, have, valueText, was, type Fact, type Telling } from 
 
 /** Up to this many requests of one fate are named. */
 const REQUESTS_NAMED = 3;
-/** From the worst to the best, so that a sentence about several begins with what matters. */
+/** A sentence about several fates has them in this order. */
 const FATES: readonly Fate[] = [
-  'unheard', 'lost in a crash', 'given up', 'refused', 'aborted', 'lost', 'waiting', 'chosen', 'won late', 'won', 'answered',
+  'answered', 'won', 'won late', 'lost', 'refused', 'aborted', 'given up', 'lost in a crash', 'unheard', 'chosen', 'waiting',
 ]; // prettier-ignore
 
 type Requests = Sample<ToldRequest>;
@@ -28,7 +28,8 @@ export function ownFact(telling: Telling, told: readonly Fact[]): Fact | null {
   if (groups.length === 0) return null;
   const clauses = groups.map(({ fate, requests }) => fateClause(fate, requests, telling, groups.length === 1));
   const text = `${capital(clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!)}.`;
-  return { topic: 'waited', weight: 100, text };
+  const isDecided = groups.every(({ fate }) => ['answered', 'won', 'chosen', 'unheard'].includes(fate));
+  return { topic: isDecided ? 'decided' : 'waited', weight: 50, text };
 }
 
 /** Tells the requests of built-in clients that did not simply get their answer in their own period. */
@@ -98,29 +99,29 @@ export function fateClause(
   const { outcome, words } = faceOf(telling.protocol);
   const chosen = outcome ? 'committed' : words.chosen;
   const only = count === 1 && isAlone ? some[0] : undefined;
-  const time = only === undefined ? '' : after(telling, only.us);
+  const isTimed = isAlone && count === some.length && !telling.period.isByHand;
+  const longest = Math.max(...some.map(({ us }) => us));
+  const time = !isTimed ? '' : count === 1 ? after(telling, longest) : ` within ${latencyText(longest)}`;
   const clients = count === 1 ? 'its client' : 'their clients';
   switch (fate) {
     case 'answered': {
       const ids = some.flatMap(({ id }) => (id === undefined ? [] : String(id)));
       if (ids.length === count)
         return `${nodeList([...new Set(some.map(({ node }) => node))])} got ${count === 1 ? 'ID' : 'the IDs'} ${listText(ids)}${time}`;
-      const isTimed = isAlone && count > 1 && count === some.length && !telling.period.isByHand;
-      return `${what} ${was(count)} answered${isTimed ? ` within ${latencyText(Math.max(...some.map(({ us }) => us)))}` : time}`;
+      return `${what} ${was(count)} answered${time}`;
     }
     case 'won late':
       if (outcome) return `${what} ${was(count)} committed${time}`;
-      return only === undefined
-        ? `the ${count === 1 ? 'proposer' : 'proposers'} of ${what} heard that ${count === 1 ? 'it' : 'they'} had won`
-        : `${nameOf(only.node)} heard${time} that ${what} had won`;
+      if (only !== undefined) return `${nameOf(only.node)} heard${time} that ${what} had won`;
+      return `the ${count === 1 ? 'proposer' : 'proposers'} of ${what} heard${time} that ${count === 1 ? 'it' : 'they'} had won`;
     case 'won':
       return `${what} ${outcome ? `${was(count)} committed` : 'won'}`;
     case 'lost':
       return `${what} lost`;
     case 'unheard':
-      return `${what} ${was(count)} ${chosen}, but ${clients} got no answer`;
+      return `${what} ${was(count)} ${chosen}${isAlone ? `, but ${clients} got no answer` : ' but never answered'}`;
     case 'chosen':
-      return `${what} ${be(telling, count)} ${chosen}, but ${clients} ${have(telling, count)} no answer yet`;
+      return `${what} ${be(telling, count)} ${chosen}${isAlone ? `, but ${clients} ${have(telling, count)} no answer yet` : ' but not answered yet'}`;
     case 'waiting':
       return `${what} ${be(telling, count)} still waiting`;
     // Such a value may yet be chosen, so its request is not said to have failed.

@@ -16,7 +16,7 @@ export function recoveryFacts(row: IslandRow, telling: Telling): Fact[] {
   const { protocol, period, isCurrent } = telling;
   const ownLosers = row.fates.own.lost?.some ?? [];
   return [
-    ...facts('after', 86, repeatSentence(row, protocol)),
+    ...facts('after', 97, repeatSentence(row, protocol)),
     ...facts('after', 84, ...discardSentences(row, protocol), ...givenUpSentences(row, isCurrent)),
     ...facts('after', 78, snapshotSentence(row)),
     ...facts('after', 76, ...catchUpSentences(row, protocol, { isByHand: period.isByHand, isCurrent })),

@@ -187,7 +187,7 @@ const fileColumns: readonly MeasureColumn[] = [
   latencyColumn(
     'failover',
     'Failover',
-    "The longest time from the loss of a leader until it or another could reach a quorum. It does not depend on the clients' timeout.",
+    "The longest time from the loss of a leader until a newly elected one could reach a quorum. It does not depend on the clients' timeout.",
     ({ service }) => service.failover,
     { lacks: lacksLeader },
   ),

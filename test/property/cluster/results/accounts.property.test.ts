@@ -6,7 +6,7 @@ import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '#entry/library/run-scenario.ts';
 import { periodsJson } from '#cluster/results/period-json.ts';
-import { periodStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#cluster/results/period-story.ts';
 import { periodColumns, periodLines } from '#cluster/results/period-table.ts';
 import { measureRun } from '#features/experiments/compare/run/repeat.ts';
 import { executing } from '#features/fuzz/execute.ts';
@@ -25,7 +25,7 @@ import { MODES, sampleRun } from '#test/support/sampled-run.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { discardsIn } from './accounts/discards.ts';
-import { campaignsIn, doubtsIn, islandsAfter, mostPromises, requestsIn, rowOf } from './accounts/recount.ts';
+import { campaignsIn, doubtsIn, islandsAfter, requestsIn, rowOf } from './accounts/recount.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const LOGS = ['raft', 'zab', 'multipaxos'];
@@ -147,10 +147,8 @@ function expectTrueStory(protocol, periods, events) {
     const before = events.slice(0, period.actEnd);
     const isUp = (node) =>
       before.findLast((one) => one.node === node && ['crash', 'start'].includes(one.type))?.type !== 'crash';
-    for (const { nodes, quorum, promises, campaigns, catchUps, losers } of period.islands) {
+    for (const { nodes, quorum, catchUps, losers } of period.islands) {
       expect(quorum).toBe(nodes.filter(isUp).length >= (protocol.name === 'twophase' ? 5 : 3));
-      if (protocol.name === 'paxos' && campaigns > 0)
-        expect(promises).toEqual({ most: mostPromises(own, nodes), needed: 3 });
       for (const { value, winner } of losers.some)
         expect(own.some(({ node, reply }) => nodes.includes(node) && reply?.value === winner && winner !== value)).toBe(
           true,
@@ -188,7 +186,7 @@ function expectTrueStory(protocol, periods, events) {
       const over = here.filter((one) => one.asked !== undefined && one.end?.seq >= period.seq && one.end.seq < end);
       expectBlocked(row.unblocked, over, (one) => one.end.at);
     }
-    for (const sentence of periodStory(period, protocol)) {
+    for (const sentence of wholeStory(period, protocol)) {
       const named = [...sentence.matchAll(/\bn(\d)/g)].map((match) => Number(match[1]));
       expect(
         period.islands.some(({ nodes }) => named.every((node) => nodes.includes(node))),
@@ -347,7 +345,7 @@ describe.each(LOGS)('%s: a leader that is cut off with a write', (name) => {
     finish(replayer.load(cluster.run(), end, 1, null));
     const periods = replayer.periods(end, 0);
     expectTrueStory(protocol, periods, events);
-    expect(periodStory(periods[2], protocol).join(' ')).toMatch(
+    expect(wholeStory(periods[2], protocol).join(' ')).toMatch(
       new RegExp(`n${leader}[^.]*( overwrote| removed|,) \\d un\\w+ \\w+, which held [^.]*“put x = red”`),
     );
   }

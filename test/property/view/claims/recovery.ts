@@ -1,4 +1,4 @@
-import { periodStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#cluster/results/period-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { recoveryOf } from '#view/model/recovery.ts';
 import { situationOf } from '#view/model/situation.ts';
@@ -12,7 +12,7 @@ const serversIn = (text: string): number[] =>
 export function checkOneIsland(scene: AuditScene, period: Period): void {
   const { groups } = scene.cluster.scheduler.router;
   const duels = [...situationOf(scene.world).truths].filter((text) => text.includes('overtaking'));
-  for (const text of [...periodStory(period, scene.protocol, true), ...duels]) {
+  for (const text of [...wholeStory(period, scene.protocol, true), ...duels]) {
     const touched = groups.filter((group) => serversIn(text).some((node) => group.includes(node)));
     scene.recordClaim('story: one island', touched.length <= 1, { text, groups });
   }

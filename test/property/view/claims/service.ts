@@ -17,10 +17,14 @@ export class ServiceAudit {
   readonly #measures: Measures;
   /** The alternating times at which the cluster gained and lost a leader with a quorum. */
   readonly #turns: number[] = [];
+  /** The leader at each gain, and at each loss with the last event at which it had its quorum. */
+  readonly #begins: { node: NodeId; seq: number }[] = [];
+  readonly #ends: { node: NodeId; since: number }[] = [];
+  #latest = { node: 0, since: 0 };
   #groups: readonly (readonly NodeId[])[];
   /** The stalled servers after the last complete instant, and whether each still works. */
   #stalled = new Map<NodeId, boolean>();
-  #instant: { at: number; stalled: Map<NodeId, boolean>; isLed: boolean } | null = null;
+  #instant: { at: number; stalled: Map<NodeId, boolean>; leader: NodeId | null } | null = null;
 
   constructor(scene: AuditScene) {
     this.#scene = scene;
@@ -34,10 +38,10 @@ export class ServiceAudit {
     if ('groups' in event) this.#groups = event.groups;
     if (!protocol.leaders) return;
     if (this.#instant !== null && this.#instant.at < event.at) {
-      this.#turn(this.#instant.isLed, this.#instant.at);
+      this.#turn(this.#instant.leader, this.#instant.at, event.seq);
       [this.#stalled, this.#instant] = [this.#instant.stalled, null];
     }
-    if (!ROUTINE.includes(event.type)) this.#turn(this.#isLed(ledger.groupsAt(0)), event.at);
+    if (!ROUTINE.includes(event.type)) this.#turn(this.#leaderOf(ledger.groupsAt(0)), event.at, event.seq);
     const { electionMin, syncLimit } = this.#scene.world.config as Record<string, number>;
     const stalled = new Map(
       [...ledger.servers.values()]
@@ -45,11 +49,16 @@ export class ServiceAudit {
         .map(({ node, sync }) => [node, sync.background]),
     );
     const isSame = String([...stalled]) === String([...this.#stalled]);
-    this.#instant = isSame ? null : { at: event.at, stalled, isLed: this.#isLed(ledger.groupsAt(0), stalled) };
+    this.#instant = isSame ? null : { at: event.at, stalled, leader: this.#leaderOf(ledger.groupsAt(0), stalled) };
   }
 
-  #turn(isLed: boolean, at: number): void {
-    if (isLed !== (this.#turns.length % 2 === 1)) this.#turns.push(at);
+  #turn(leader: NodeId | null, at: number, seq: number): void {
+    if ((leader !== null) !== (this.#turns.length % 2 === 1)) {
+      this.#turns.push(at);
+      if (leader === null) this.#ends.push(this.#latest);
+      else this.#begins.push({ node: leader, seq });
+    }
+    if (leader !== null) this.#latest = { node: leader, since: seq };
   }
 
   /** @param printed the numbers to check, if not the window's own */
@@ -89,7 +98,9 @@ export class ServiceAudit {
       { title: 'It', able: canDecideAt(world, this.#measures.gaps, world.at), leaderless: hasAbleIsland(world) },
     ]);
     const can = text === 'It can decide.';
-    const isTrue = configurationsOf(scene, [...ledger.servers.keys()]).some((groups) => this.#isLed(groups) === can);
+    const isTrue = configurationsOf(scene, [...ledger.servers.keys()]).some(
+      (groups) => (this.#leaderOf(groups) !== null) === can,
+    );
     scene.recordClaim(`compare: ${can ? 'can' : 'cannot'} decide`, isTrue, text);
 
     // The time without a leader cannot be checked exactly here: no event marks the end of a freeze, and a membership
@@ -107,11 +118,28 @@ export class ServiceAudit {
       gaps.reduce((sum, us) => sum + us),
       times,
     );
+    // A gap is a failover if its leader did not lead through it, or another led after it.
+    const failovers = this.#ends.flatMap((before, i) => {
+      const next = this.#begins[i + 1];
+      const hasEnded = ledger.events.some(
+        ({ type, node, on, seq }) =>
+          node === before.node &&
+          seq >= before.since &&
+          seq <= (next?.seq ?? Infinity) &&
+          (type === 'crash' || (type === 'lead' && !on)),
+      );
+      return hasEnded || (next !== undefined && next.node !== before.node) ? gaps[i + 1]! : [];
+    });
     if (gaps.length > 1 || failover !== null)
-      scene.equal('service: failover', failover?.us, Math.max(...gaps.slice(1)), times);
+      scene.equal(
+        'service: failover',
+        failover?.us ?? null,
+        failovers.length === 0 ? null : Math.max(...failovers),
+        times,
+      );
   }
 
-  #isLed(voters: DiskHolder[][], stalled = this.#stalled): boolean {
+  #leaderOf(voters: DiskHolder[][], stalled = this.#stalled): NodeId | null {
     const scene = this.#scene;
     const reaches = (from: NodeId, to: NodeId): boolean =>
       from === to ||
@@ -119,7 +147,7 @@ export class ServiceAudit {
         !scene.ledger.isCut(from, to) &&
         !scene.losesAll(from, to));
     const up = scene.ledger.responsiveServers();
-    return up.some(
+    const able = up.filter(
       ({ node, leads }) =>
         leads !== null &&
         stalled.get(node) !== false &&
@@ -128,6 +156,9 @@ export class ServiceAudit {
           up.filter((other) => !stalled.has(other.node) && reaches(node, other.node) && reaches(other.node, node)),
         ),
     );
+    const electedAt = (node: NodeId): number =>
+      scene.ledger.events.findLastIndex((one) => one.type === 'lead' && one.node === node);
+    return able.map(({ node }) => node).sort((a, b) => electedAt(b) - electedAt(a))[0] ?? null;
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { periodStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#cluster/results/period-story.ts';
 import { periodColumns, periodsMarkdown } from '#cluster/results/period-table.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
@@ -17,7 +17,7 @@ function told(name: string, fields: string) {
   const end = { at: cluster.now, seq: events.length };
   finish(replayer.load(cluster.run(), end, 1, null));
   const periods = replayer.periods(end, 0);
-  const story = periodStory(periods.at(-1)!, protocol, true).join(' ');
+  const story = wholeStory(periods.at(-1)!, protocol, true).join(' ');
   const table = periodsMarkdown(periods, protocol);
   const rows = periods.at(-1)!.islands;
   return { events, story, table, rows, row: rows[0]!, columns: periodColumns(periods, protocol) };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { periodStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#cluster/results/period-story.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
@@ -35,7 +35,7 @@ function healed(programs: Programs, fields: object = {}) {
     applyEvent(world, event);
   }
   const periods = account.periods();
-  const stories = periods.map((period) => periodStory(period, protocolNamed('program')).join(' '));
+  const stories = periods.map((period) => wholeStory(period, protocolNamed('program')).join(' '));
   return { cluster, alone, events, stories, recovery: recoveryOf(world, periods[2]!) };
 }
 

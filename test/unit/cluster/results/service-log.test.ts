@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ServiceLog } from '#cluster/results/service-log.ts';
-import { serviceOf } from '#cluster/results/summary.ts';
+import { ServiceTally } from '#cluster/results/summary.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
@@ -11,12 +11,18 @@ const S = 1_000_000;
 const FAULT_AT = 15 * S;
 const run = runOf('synod: 1\ntitle: T\nprotocol: raft\nnodes: 3\nseed: 1\nuntil: 15 s');
 
-function serviceIn(events: readonly RunEvent[], now: number) {
+function tallyOf(events: readonly RunEvent[]) {
   const world = createWorld(run.header);
   const log = new ServiceLog(world);
   for (const event of events) log.take(event, world, applyEvent(world, event));
-  return serviceOf(log.records(), now);
+  const tally = new ServiceTally();
+  for (const record of log.records()) tally.add(record);
+  return tally;
 }
+
+const serviceIn = (events: readonly RunEvent[], now: number) => tallyOf(events).service(now);
+/** The first time without a working leader, after the first election. */
+const gapIn = (events: readonly RunEvent[], now: number) => tallyOf(events).gaps(now)[1] ?? null;
 
 type Faults = (leader: number, followers: number[]) => Command[];
 
@@ -33,8 +39,7 @@ function eventsAfter(commands: Faults, seconds: number): RunEvent[] {
   return eventsOf(log);
 }
 
-const failoverAfter = (commands: Faults, seconds = 1) =>
-  serviceIn(eventsAfter(commands, seconds), FAULT_AT + seconds * S).failover;
+const gapAfter = (commands: Faults, seconds = 1) => gapIn(eventsAfter(commands, seconds), FAULT_AT + seconds * S);
 
 const freeze = (node: number): Command => ({ type: 'fault', node, fault: 'freeze', settings: { duration: S / 10 } });
 const slowDisk = (node: number, sync = 60 * S): Command => ({
@@ -45,39 +50,39 @@ const slowDisk = (node: number, sync = 60 * S): Command => ({
 });
 
 it('a leader needs a running quorum', () => {
-  const failover = failoverAfter((_, followers) => followers.map((node) => ({ type: 'crash', node, point: 'now' })));
-  expect(failover?.from).toBe(FAULT_AT);
+  const gap = gapAfter((_, followers) => followers.map((node) => ({ type: 'crash', node, point: 'now' })));
+  expect(gap?.from).toBe(FAULT_AT);
 });
 
 it('a leader needs links in both directions', () => {
-  const failovers = [true, false].map((isOutward) =>
-    failoverAfter((leader, followers) => [
+  const gaps = [true, false].map((isOutward) =>
+    gapAfter((leader, followers) => [
       {
         type: 'cut',
         links: followers.map((one) => (isOutward ? { from: leader, to: one } : { from: one, to: leader })),
       },
     ]),
   );
-  expect(failovers.map((one) => one?.from)).toEqual([FAULT_AT, FAULT_AT]);
+  expect(gaps.map((one) => one?.from)).toEqual([FAULT_AT, FAULT_AT]);
 });
 
 it('a frozen leader does not count until it resumes', () => {
-  expect(failoverAfter((leader) => [freeze(leader)])).toEqual({ from: FAULT_AT, us: S / 10, open: false });
+  expect(gapAfter((leader) => [freeze(leader)])).toEqual({ from: FAULT_AT, us: S / 10, open: false });
 });
 
 it('a leader does not count while its disk, or that of every follower, has stalled', () => {
-  expect(failoverAfter((leader) => [slowDisk(leader)], 10)).not.toBeNull();
+  expect(gapAfter((leader) => [slowDisk(leader)], 10)).not.toBeNull();
   const events = eventsAfter((_, followers) => followers.map((node) => slowDisk(node)), 10);
   // The leader saves the next entry first, and then both followers do.
   const saves = events.filter(({ type, at }) => type === 'save' && at >= FAULT_AT);
   const stalledAt = [...new Set(saves.map(({ node }) => node))].map(
     (one) => saves.find(({ node }) => node === one)!.at,
   );
-  expect(serviceIn(events, FAULT_AT + 10 * S).failover?.from).toBe(stalledAt[2]);
+  expect(gapIn(events, FAULT_AT + 10 * S)?.from).toBe(stalledAt[2]);
 });
 
 it('a disk that is merely slow has not stalled', () => {
-  expect(failoverAfter((leader) => [slowDisk(leader, S / 100)], 10)).toBeNull();
+  expect(gapAfter((leader) => [slowDisk(leader, S / 100)], 10)).toBeNull();
 });
 
 it('an error of a program is no answer', () => {

@@ -59,6 +59,15 @@ it('a failed request does not end an outage', () => {
   expect(serviceIn(operation(0, 1), failed).outage).toEqual({ from: 10, us: END - 10, open: true });
 });
 
+it.each([
+  ['its quorum is back', [leader(210, 1)], null],
+  ['it still waits for its quorum', [], null],
+  ['it is elected again', [{ type: 'resigned', at: 205, node: 1 }, leader(210, 1)], { from: 200, us: 10, open: false }],
+  ['it has crashed', [{ type: 'act', at: 205, crashed: 1 }], { from: 200, us: END - 200, open: true }],
+])('a failover needs the loss of the leader: %s', (_, records, failover) => {
+  expect(serviceIn(leader(100, 1), leader(200, null), records).failover).toEqual(failover);
+});
+
 it('the first election is no failover', () => {
   const { failover } = serviceIn(leader(100, 1), leader(200, null), leader(210, 2));
   expect(failover).toEqual({ from: 200, us: 10, open: false });

@@ -102,19 +102,6 @@ export function rowOf({ requests, campaigns, events }, nodes, first, end, to) {
   };
 }
 
-/** Returns the most promises that arrived for one ballot of `nodes`, among the events of a period. */
-export function mostPromises(events, nodes) {
-  const promises = events
-    .filter(({ type }) => type === 'deliver')
-    .flatMap(({ text }) => [/got (.*) promise: promised (\d+\.\d+)/.exec(text) ?? []]);
-  const ballots = campaignsIn('paxos', events)
-    .filter(({ node }) => nodes.includes(node))
-    .map(({ text }) => /of (\d+\.\d+)/.exec(text)[1]);
-  return Math.max(
-    ...ballots.map((ballot) => new Set(promises.filter((one) => one[2] === ballot).map((one) => one[1])).size),
-  );
-}
-
 /** Returns each yes of two-phase commit, with the first event at which its sender asked for the outcome or knew it. */
 export function doubtsIn(events) {
   return events

@@ -83,26 +83,29 @@ describe.each(['raft', 'multipaxos', 'zab'])('%s', (protocol) => {
   test.each([
     '{ at: 30 s, type: network, settings: { loss: 100 % } }',
     '{ at: 30 s, type: partition, groups: [[n1], [n2], [n3]] }',
-  ])('failover starts immediately after %s', (command) => {
-    const { failover } = play(headerOf(scenario(protocol, `commands: [${command}]`)), 31).measured().service;
-    expect(failover).toEqual({ from: 30 * S, us: S, open: true });
+  ])('the time without a leader starts immediately after %s', (command) => {
+    const [before, after] = [30, 31].map((until) =>
+      play(headerOf(scenario(protocol, `commands: [${command}]`)), until).measured(),
+    );
+    expect(after.leaderless - before.leaderless).toBe(S);
   });
 
   test(
     "a server with an erased disk counts towards the leader's quorum only after it is admitted again",
     slowUnless(protocol === 'raft'),
     () => {
-      const failovers = [false, true].map((isAdmitted) => {
+      const gaps = [false, true].map((isAdmitted) => {
         const one = play(headerOf(scenario(protocol, '')), 30);
         const [erased, other] = [1, 2, 3].filter((node) => node !== leaderOf(one.measures.world).node);
         one.cluster.command({ type: 'crash', node: erased, point: 'now' });
         one.cluster.command({ type: 'restart', node: erased, disk: 'erased' });
         one.runUntil((isAdmitted ? 120 : 30.1) * S);
         one.cluster.command({ type: 'crash', node: other, point: 'now' });
+        const before = one.measured().leaderless;
         one.runUntil(one.cluster.now + S);
-        return one.measured().service.failover?.us;
+        return one.measured().leaderless - before;
       });
-      expect(failovers).toEqual([S, undefined]);
+      expect(gaps).toEqual([S, 0]);
     },
   );
 
