@@ -133,7 +133,7 @@ export class Account {
           node,
           learned: learned + record.count,
           own: own + record.own,
-          later: later + record.later,
+          later: { count: later.count + record.later.count, left: record.later.left, us: record.at - open.from },
           left: record.left,
           // A later decision that it learns meanwhile is no progress in catching up.
           us: record.count > 0 ? record.at - open.from : us,
@@ -147,7 +147,7 @@ export class Account {
       case 'up to date': {
         const catchUp = open.catchUps.get(record.node)!;
         if (catchUp.learned === 0) open.catchUps.delete(record.node);
-        else open.catchUps.set(record.node, { ...catchUp, left: 0 });
+        else open.catchUps.set(record.node, { ...catchUp, left: 0, later: { ...catchUp.later, left: 0 } });
         return;
       }
       case 'repeat':
@@ -204,8 +204,17 @@ export class Account {
       this.#leading.delete(node);
       open.incumbents.delete(node);
     }
+    for (const [node, one] of open.catchUps) open.catchUps.set(node, { ...one, later: { ...one.later, left: 0 } });
     for (const { node, count } of act.behind)
-      open.catchUps.set(node, { node, learned: 0, own: 0, later: 0, us: 0, ...open.catchUps.get(node), left: count });
+      open.catchUps.set(node, {
+        node,
+        learned: 0,
+        own: 0,
+        later: { count: 0, left: 0, us: 0 },
+        us: 0,
+        ...open.catchUps.get(node),
+        left: count,
+      });
     if (open.isBusy) return;
     open.tallies = act.islands.map((island) => new IslandTally(island, open.from, this.#chosen));
     for (const { node, count } of open.early) for (const tally of open.tallies) if (tally.has(node)) count(tally);

@@ -15,6 +15,8 @@ type Slots = readonly (readonly [first: number, last: number])[];
 /** A server lags once it has lacked a decision for this long, µs, and lacks several or is out of the leader's reach. */
 const LAG_US = 5_000_000;
 const LAG_SLOTS = 2;
+/** News that has taken this long is no longer just on its way, and a server's disc counts it as lacked, µs. */
+const OVERDUE_US = 3_000_000;
 
 interface Learner {
   /** The decided slots that it has never learned. */
@@ -30,6 +32,8 @@ interface Learner {
   most: number;
   /** When it learned the last of `owed`, µs. What it learns in that instant has come in the same message. */
   doneAt: number;
+  /** The later slots that it lacked then, if they were overdue. */
+  rest: Slots;
 }
 
 const NEW_LEARNER: Readonly<Learner> = {
@@ -40,6 +44,7 @@ const NEW_LEARNER: Readonly<Learner> = {
   gained: 0,
   most: 0,
   doneAt: -1,
+  rest: [],
 };
 
 /** Follows which decisions each server has missed, and reports when it learns them. */
@@ -88,9 +93,9 @@ export class CatchUpWatch {
       return this.#forget(event.node);
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen')
-      this.#learn(event, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
-    else if (event.type === 'decided') this.#learn(event, isLog ? 0 : event.slot, event.slot);
-    else if (event.type === 'apply') this.#learn(event, 0, event.to);
+      this.#learn(event.node, world, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
+    else if (event.type === 'decided') this.#learn(event.node, world, isLog ? 0 : event.slot, event.slot);
+    else if (event.type === 'apply') this.#learn(event.node, world, 0, event.to);
     else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
     else if (event.type === 'added' || (isLog && event.type === 'start' && event.disk === 'erased')) {
       const { lag = 0 } = this.#learners.get(event.node) ?? {};
@@ -118,7 +123,7 @@ export class CatchUpWatch {
         if (learner === undefined) return [];
         const isDown = down.includes(node);
         learner.owed = learner.wasAway && !isDown && isLearner(node) ? learner.missing : [];
-        Object.assign(learner, { gained: 0, most: sizeOf(learner.owed), doneAt: -1 });
+        Object.assign(learner, { gained: 0, most: sizeOf(learner.owed), doneAt: -1, rest: [] });
         // An outcome reaches a participant even if its island has too few servers to commit.
         const isCutOff =
           coordinator === undefined
@@ -136,7 +141,8 @@ export class CatchUpWatch {
 
   /** The election rule lets only a server win whose log already has every chosen entry. */
   #onElected(node: NodeId): void {
-    if (this.#learners.get(node)?.owed.length) this.#add({ type: 'up to date', node });
+    const { owed, rest } = this.#learners.get(node) ?? NEW_LEARNER;
+    if (owed.length + rest.length > 0) this.#add({ type: 'up to date', node });
     this.#forget(node);
   }
 
@@ -160,38 +166,42 @@ export class CatchUpWatch {
     learner.lag = count;
   }
 
-  #learn(
-    { node, at }: { readonly node: NodeId; readonly at: number },
-    first: number,
-    last: number,
-    isOwn = false,
-  ): void {
+  #learn(node: NodeId, world: World, first: number, last: number, isOwn = false): void {
     const learner = this.#learners.get(node);
     if (learner === undefined || learner.missing.length === 0) return;
     const lacked = sizeOf(learner.missing);
     learner.missing = without(learner.missing, first, last);
     if (learner.missing.length === 0) learner.wasAway = false;
-    if (learner.owed.length === 0 && at !== learner.doneAt) return;
+    if (learner.owed.length + learner.rest.length === 0 && world.at !== learner.doneAt) return;
     const before = sizeOf(learner.owed);
     learner.owed = without(learner.owed, first, last);
     const count = before - sizeOf(learner.owed);
     const left = learner.owed.length === 0 ? 0 : sizeOf(learner.missing);
+    learner.rest = without(learner.rest, first, last);
+    if (before > 0 && learner.owed.length === 0) {
+      [learner.wasAway, learner.doneAt] = [false, world.at];
+      if (ageOf(learner.missing, world) >= OVERDUE_US) learner.rest = learner.missing;
+    }
     // Its disc has counted the later decisions too. Those that it learned as they were made were never lacked.
     const told = Math.min(learner.gained, learner.most);
     learner.gained += isOwn ? count : lacked - sizeOf(learner.missing);
-    const later = Math.min(learner.gained, learner.most) - told - count;
-    if (count > 0 || later > 0) this.#add({ type: 'learned', node, count, own: isOwn ? count : 0, later, left });
+    const later = { count: Math.min(learner.gained, learner.most) - told - count, left: sizeOf(learner.rest) };
+    if (count > 0 || later.count > 0 || (before === 0 && lacked !== sizeOf(learner.missing)))
+      this.#add({ type: 'learned', node, count, own: isOwn ? count : 0, left, later });
     else if (before > 0 && left !== lacked) this.#add({ type: 'behind', node, count: left });
-    if (before > 0 && learner.owed.length === 0) [learner.wasAway, learner.doneAt] = [false, at];
   }
 }
 
-function lagOf({ missing, wasAway }: Learner, { chosen, at }: World): number {
+function lagOf({ missing, wasAway }: Learner, world: World): number {
   const count = sizeOf(missing);
-  if (count < (wasAway ? 1 : LAG_SLOTS)) return 0;
+  return count >= (wasAway ? 1 : LAG_SLOTS) && ageOf(missing, world) >= LAG_US ? count : 0;
+}
+
+/** Returns how long ago the first of these slots was decided, µs. */
+function ageOf(slots: Slots, { chosen, at }: World): number {
+  if (slots.length === 0) return 0;
   // The world forgets only old decisions.
-  const since = chosen.get(Math.min(...missing.map(([first]) => first)))?.at ?? -Infinity;
-  return at - since >= LAG_US ? count : 0;
+  return at - (chosen.get(Math.min(...slots.map(([first]) => first)))?.at ?? -Infinity);
 }
 
 function withSlot(slots: Slots, slot: number): Slots {

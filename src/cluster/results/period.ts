@@ -169,8 +169,8 @@ export interface CatchUp {
   readonly learned: number;
   /** Those of them that it learned from the votes for a ballot of its own, and so was not told. */
   readonly own: number;
-  /** The later decisions that it had come to lack as well, and learned with them. */
-  readonly later: number;
+  /** The later decisions that it came to lack meanwhile: how many it learned, by when, and how many are overdue. */
+  readonly later: { readonly count: number; readonly left: number; readonly us: number };
   /** All that it lacks, later decisions included; 0 once it has those that it began without. */
   readonly left: number;
   /** From the start of the period to the last one learned. */

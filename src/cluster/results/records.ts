@@ -72,7 +72,7 @@ export type RecordBody =
       readonly node: NodeId;
       readonly count: number;
       readonly own: number;
-      readonly later: number;
+      readonly later: { readonly count: number; readonly left: number };
       readonly left: number;
     }
   /** A server that has not caught up yet now lacks `count` decisions, those since the act included. */

@@ -33,14 +33,12 @@ export function catchUpSentences(
 ): string[] {
   const face = faceOf(protocol);
   const noun = protocol.leaders ? slotWord(face, protocol) : decisionNoun(protocol);
-  const told = row.catchUps.filter(({ node, learned }) => learned > 0 || (row.quorum && !row.down.includes(node)));
-  const learnedBy = ({ learned, later, left }: CatchUp): number => (left > 0 ? learned : learned + later);
+  const told = row.catchUps
+    .filter(({ node, learned }) => learned > 0 || (row.quorum && !row.down.includes(node)))
+    .map(withLater);
   return told.flatMap((first) => {
-    const { own, left } = first;
-    const learned = learnedBy(first);
-    const alike = told.filter(
-      (one) => learnedBy(one) === learned && one.left === left && (left > 0 || one.own === own),
-    );
+    const { learned, own, left } = first;
+    const alike = told.filter((one) => one.learned === learned && one.left === left && (left > 0 || one.own === own));
     if (alike[0] !== first) return [];
     const who = nodeList(alike.map(({ node }) => node));
     const time = isByHand ? '' : ` in ${latencyText(Math.max(...alike.map(({ us }) => us)))}`;
@@ -51,6 +49,12 @@ export function catchUpSentences(
     const have = !isCurrent ? 'had' : alike.length === 1 ? 'has' : 'have';
     return `${who} still ${have} ${learned === 0 ? '' : `${left} of `}${plural(learned + left, `missed ${decisionNoun(protocol)}`)} to learn.`;
   });
+}
+
+/** Counts all that a server came to lack before it caught up, as its disc does. */
+function withLater(one: CatchUp): CatchUp {
+  const { learned, left, later } = one;
+  return left > 0 ? one : { ...one, learned: learned + later.count, left: later.left, us: later.us };
 }
 
 /** A server may hold an entry without knowing that it is committed, so what it lacks is the decision. */

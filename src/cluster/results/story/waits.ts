@@ -48,7 +48,12 @@ function stallFacts(row: IslandRow, telling: Telling): Fact[] {
   const text = isWhole ? fateClause(fate, one, telling, true, what) : waitedClause(what, one, fate, telling);
   const why = causeClause(cause, protocol, isOpen && isCurrent);
   return [
-    { topic: 'waited', weight: 100, text: `${capital(text)}: ${why}.`, tells: isOpen || isWhole ? one.some : [] },
+    {
+      topic: 'waited',
+      weight: cause.kind === 'unknown' ? 45 : 100,
+      text: `${capital(text)}: ${why}.`,
+      tells: isOpen || isWhole ? one.some : [],
+    },
   ];
 }
 

@@ -4,7 +4,7 @@ import { tellPeriod } from '#cluster/results/period-story.ts';
 import { protocols } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { periodsIn, type Timed } from '#test/support/played-periods.ts';
+import { periodsIn, type Timed } from '#test/unit/cluster/results/periods.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const VALUES = ['red', 'blue', 'green', 'teal', 'plum', 'gold', 'rose', 'sage'];
@@ -74,7 +74,7 @@ function slotsKnown(events, nodes: number[]): Set<number> {
 function statementsAbout({ period, own, past, events }) {
   const term = (node: number) => past.findLast((one) => one.node === node && ['lead', 'crash'].includes(one.type));
   const believes = (node: number): boolean => term(node)?.on === true;
-  const order = ({ rank }) => rank.round * 100 + rank.node;
+  const order = ({ ballot }) => ballot.round * 100 + ballot.node;
   const leads = (node: number): boolean =>
     believes(node) && past.every((one) => one.type !== 'lead' || order(one) <= order(term(node)));
   const wins = own.filter(({ type, on }) => type === 'lead' && on);
@@ -84,7 +84,7 @@ function statementsAbout({ period, own, past, events }) {
   const voters = (value: string): number =>
     new Set(
       past
-        .filter((one) => one.type === 'save' && JSON.stringify(one.records).includes(`"value":"${value}"`))
+        .filter((one) => one.type === 'save' && JSON.stringify(one.records).includes(`,"${value}"]`))
         .map(({ node }) => node),
     ).size;
   return {
@@ -163,9 +163,7 @@ describe.each(protocols)('$name', (protocol) => {
               }
           }
           // The user's requests are named, unless there are too many to name.
-          const asked = own
-            .filter(({ type }) => type === 'request')
-            .flatMap(({ body }) => JSON.parse(body).value ?? []);
+          const asked = own.filter(({ type }) => type === 'request').flatMap(({ body }) => body.value ?? []);
           if (!/other (request|value|transaction)/.test(told.join()))
             expect(valuesIn(told.join(' ')), where).toEqual(expect.arrayContaining(asked));
           const installed = own.some(

@@ -107,7 +107,7 @@ client: {}
 commands: [{ at: 0 s, type: crash, node: n6 }]
 until: ${seconds} s`,
   );
-  expect(story.includes('still waiting')).toBe(isTold);
+  expect(/waited (up to )?\d\d.*: no learner can tell/.test(story)).toBe(isTold);
 });
 
 it.each([
@@ -160,7 +160,11 @@ it.each([
   const run = programRun('lock-step', (io) => (message) => io.reply(message, reply));
   run.play(1);
   const count = run.eventsOf('return').length + run.eventsOf('abandon').length;
-  expect(reported(run.cluster).match(/\d+ requests were [a-z ]+\./g)).toEqual([`${count} requests were ${cause}.`]);
+  expect(
+    reported(run.cluster)
+      .replaceAll(/\s+/g, ' ')
+      .match(/\d+ requests were [a-z ]+\./g),
+  ).toEqual([`${count} requests were ${cause}.`]);
 });
 
 it('a request whose client crashed is told as lost in a crash', () => {
@@ -172,7 +176,7 @@ config: { load: { pause: 10 ms } }
 commands: [{ at: 0 s, type: crash, node: n1 }, { at: 3 s, type: network, settings: { loss: 5 % } }, { at: 6 s, type: crash, node: c1 }]
 until: 7 s`,
   );
-  expect(story).toContain('1 request was lost in a crash.');
+  expect(story).toContain('1 request had no answer when c1 crashed.');
 });
 
 it.each(['raft', 'multipaxos'])('a heal that joins two leaders of %s calls neither of them deposed', (name) => {
@@ -189,7 +193,7 @@ until: ${until}`,
     ).story;
   expect(storyAt('30001 ms')).toMatch(/n1 and n[23] each claim the lead\./);
   expect(storyAt('30001 ms')).not.toContain('believes');
-  expect(storyAt('40 s')).toMatch(/n1 stepped down.* n[23] kept the lead\./);
+  expect(storyAt('40 s')).toMatch(/n[23] kept the lead.* n1 stepped down/);
 });
 
 it('a row with a won election and no campaign says that the campaign began earlier', () => {

@@ -4,7 +4,7 @@ import { periodStory, tellPeriod } from '#cluster/results/period-story.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { reported } from '#test/support/reported.ts';
 import { libraryRun, played } from '#test/support/scenarios.ts';
-import { periodsIn, split, type Timed } from '#test/support/played-periods.ts';
+import { periodsIn, split, type Timed } from './periods.ts';
 
 const LOGS = ['raft', 'multipaxos', 'zab'];
 const flat = (text: string) => text.replaceAll(/\s+/g, ' ');

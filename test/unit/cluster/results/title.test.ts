@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { periodsIn, split, type Timed } from '#test/support/played-periods.ts';
+import { periodsIn, split, type Timed } from './periods.ts';
 
 const slow = (nodes: number[], latency: string, at = 3): Timed[] => [
   [at, { type: 'link', from: nodes, to: 'all', settings: { latency } }],

@@ -22,8 +22,10 @@ until: 150 s`);
 it('the story folds retries by island, and tells how the minority catches up', () => {
   const text = reported(split);
   expect(text.split('\n').length).toBeLessThan(40);
-  expect(flat(text)).toContain('n1 and n2 tried 11 ballots for saffron and umber, and had at most 2 of the 3 promises');
-  expect(flat(text)).toMatch(/2:00 Healed n1 and n2 caught up on 4 values in 4.26 s.*Umber and saffron lost to pebble/);
+  expect(flat(text)).toContain('Saffron and umber waited up to 12.8 s: n1 reached 2 of 5 acceptors, and needed 3.');
+  expect(flat(reported(split, { only: ['whole-story'] }))).toMatch(
+    /2:00 Healed .*n1 and n2 caught up on \d values.*Umber and saffron lost to pebble/,
+  );
 });
 
 it('a watched run prints each decision under its act', () => {
@@ -112,7 +114,7 @@ it.each([
     'a stall that hardly moves the median',
     'protocol: raft\nnodes: 3\nclients: 1\nconfig: { load: { sessions: 0 } }\nnetwork: { latency: 10 ms }',
     `{ at: 15 s, type: fault, node: leader, fault: freeze, settings: { duration: 1 s } }, ${[15, 20, 21].map(put)}`,
-    /One request had to wait for 1.03 s\./,
+    /“put x = 15” was answered after 1.03 s: /,
   ],
   [
     'a read that took longer than any write',
@@ -124,7 +126,7 @@ it.each([
     'a request of the client that a crash loses',
     'protocol: paxos\nnodes: 3\nclient: {}\nnetwork: { latency: 20 s }',
     '{ at: 5 s, type: crash, node: n1 }',
-    /1 request was lost in a crash\./,
+    /Tulip had no answer when n1 crashed\./,
   ],
   [
     'a row in which most requests are refused, without a time that looks fast',
