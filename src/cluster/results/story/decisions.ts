@@ -91,7 +91,11 @@ function leaderFacts(row: IslandRow, telling: Telling): Fact[] {
   const hadLeader = won > 0 || incumbents.some(({ us }) => us !== null);
   // A program need not report who leads.
   const isLeaderless = quorum && leaders.length === 0 && (!face.isOpaque || hadLeader || claimants.length > 0);
-  const isSaidAsCause = row.cause?.kind === 'no-leader' && !telling.period.isByHand && row.fates.longest === 'waiting';
+  const isSaidAsCause =
+    row.cause?.kind === 'no-leader' &&
+    row.causeAtEnd?.kind === 'no-leader' &&
+    !telling.period.isByHand &&
+    row.fates.longest === 'waiting';
   const lack = hadLeader && !isCurrent ? 'ended without a leader' : `${have(telling, count)} no leader`;
   const isContested = quorum && won === 0 && claimants.length > 1 && leaders.length > 0;
   const believers = claimants.filter(({ node, isReplaced }) =>

@@ -46,7 +46,9 @@ function stallFacts(row: IslandRow, telling: Telling): Fact[] {
   // A wait that ends in an answer is told whole.
   const isWhole = fate === 'answered' || fate === 'won late';
   const text = isWhole ? fateClause(fate, one, telling, true, what) : waitedClause(what, one, fate, telling);
-  const why = causeClause(cause, protocol, isOpen && isCurrent);
+  // What held for most of the wait may be over, although the request still waits.
+  const lasts = isOpen && isCurrent && row.causeAtEnd?.kind === cause.kind;
+  const why = causeClause(lasts ? row.causeAtEnd! : cause, protocol, lasts);
   return [
     {
       topic: 'waited',

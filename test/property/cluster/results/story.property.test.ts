@@ -95,7 +95,10 @@ function statementsAbout({ period, own, past, events }) {
     elected: [/(n\d) was elected after/, (who) => wins.some(({ node }) => `n${node}` === who)],
     'last leader': [/(n\d) (?:leads now|led in the end)/, (who) => nodesIn(who).every(leads)],
     believes: [`${NODES} (?:still believe|each claim)`, (who) => nodesIn(who).every(believes)],
-    'no leader': [/^The \w+ (?:ha[sd] no|ended without a) leader/, () => !period.islands[0].nodes.some(leads)],
+    'no leader': [
+      /^The \w+ (?:ha[sd] no|ended without a) leader|: there is no leader/,
+      () => !period.islands[0].nodes.some(leads),
+    ],
     'chosen, not known': [
       /^(.*?) (?:is|are|was|were) chosen,? but/,
       (what) => valuesIn(what.split(/, and /).at(-1)).every((value) => voters(value) >= 3 && !isAnswered(value, past)),

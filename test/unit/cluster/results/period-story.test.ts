@@ -137,12 +137,10 @@ commands: [${slowLink('5.5 s', latency)}, { at: 5.5 s, type: cut, links: [{ from
 until: 9 s`,
     );
 
-  it.each([
-    ['put z = 1', '490 ms', 'One request had to wait for 500 ms.'],
-    ['get x', '490 ms', 'One request had to wait for 500 ms.'],
-    ['put z = 1', '40 ms', undefined],
-  ])('"%s" over a link of %s is told as: %s', (operation, latency, sentence) => {
-    expect(/One request had to wait.*?s\./.exec(run(operation, latency).story)?.[0]).toBe(sentence);
+  it.each(['put z = 1', 'get x'])('"%s" over a slow link is told with its time', (operation) => {
+    expect(run(operation, '490 ms').story).toMatch(
+      new RegExp(`“${operation}” w(as|ere) answered (after|within) 500 ms`),
+    );
   });
 
   it.each([

@@ -47,7 +47,7 @@ describe('after a program’s isolated leader has returned', () => {
     const caughtUp = `n${alone} caught up on ${decidedBy(false) - decidedBy(true)} entries`;
     for (const text of [
       stories[2]!,
-      reported(cluster).replaceAll(/\s+/g, ' '),
+      reported(cluster, { only: ['whole-story'] }).replaceAll(/\s+/g, ' '),
       [recovery!.lead, ...recovery!.details].join(' '),
     ]) {
       expect(text).toContain(caughtUp);
