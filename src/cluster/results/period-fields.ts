@@ -8,7 +8,7 @@ import { capital, latencyText } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
 import { causeBrief } from './cause/cause-text.ts';
 import { estimateText } from './latencies.ts';
-import { SELF_NOMINATION } from './period-story.ts';
+import { SELF_NOMINATION } from './story/words.ts';
 import type { IslandRow, Period } from './period.ts';
 
 export interface PeriodCell {

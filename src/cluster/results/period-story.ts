@@ -14,8 +14,6 @@ import { recoveryFacts } from './story/recovery.ts';
 import { waitFacts } from './story/waits.ts';
 import { facts, TOPICS, was, type Fact, type Telling } from './story/words.ts';
 
-export { quorumWords, SELF_NOMINATION } from './story/words.ts';
-
 const SENTENCES_MAX = 3;
 /** A fact loses this much weight for each one of its topic that is told already. */
 const SAME_TOPIC = 30;
@@ -39,16 +37,6 @@ export function tellPeriod(period: Period, protocol: AnyProtocol, isCurrent = fa
     told.push(ownFact(telling, told)!);
   }
   return { told: [...inOrder(told), ...breach], more: inOrder(all.filter((fact) => !told.includes(fact))) };
-}
-
-/** Returns all that there is to say about a period. */
-export function wholeStory(period: Period, protocol: AnyProtocol, isCurrent = false): string[] {
-  const { told, more } = tellPeriod(period, protocol, isCurrent);
-  return [...told, ...more];
-}
-
-export function periodStory(period: Period, protocol: AnyProtocol, isCurrent = false): readonly string[] {
-  return tellPeriod(period, protocol, isCurrent).told;
 }
 
 function factsOf(telling: Telling): Fact[] {

@@ -4,7 +4,7 @@ import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { latencyText, momentText } from '#util/format.ts';
 import { longestWait, namesText, ROW_FIELDS, type PeriodCell, type PeriodColumn } from './period-fields.ts';
-import { quorumWords } from './period-story.ts';
+import { quorumWords } from './story/words.ts';
 import type { IslandRow, Period } from './period.ts';
 
 export type { PeriodColumn };

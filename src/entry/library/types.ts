@@ -388,6 +388,8 @@ export interface RunResult {
     readonly outage: Span | null;
     /** The longest time from the loss of a leader to the next one. */
     readonly failover: Span | null;
+    /** The servers that still wait to become members, and to be removed; absent if none does. */
+    readonly memberChanges?: { readonly joining: readonly number[]; readonly leaving: readonly number[] };
   };
   /** A period for the start, and for each act: a partition, a crash, a change of a setting. */
   readonly periods: readonly {

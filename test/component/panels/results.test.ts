@@ -238,7 +238,9 @@ describe('the periods of the story', () => {
     await played(MINORITY, 29);
     show(StoryPanel);
     await flushThrottled();
-    expect(one('.current .sentences').textContent).toMatch(/n1 tried \d+ ballots.* at most 2 of the 3 promises/);
+    expect(one('.current .sentences').textContent).toMatch(
+      /Red has waited 27 s: n1 reaches 2 of 5 acceptors, and needs 3/,
+    );
     expect(logLines().filter((line) => /^n1 .*prepares/.test(line))).toEqual([expect.stringMatching(/its \d+th try$/)]);
   });
 
@@ -251,25 +253,20 @@ describe('the periods of the story', () => {
     show(StoryPanel);
     await flushThrottled();
     expect(one('.current .sentences').textContent).toContain(
-      'The cluster has no coordinator that reaches every server.',
+      'The cluster has no coordinator that reaches every server: n1 reaches 2 of 3',
     );
   });
 
-  it('a split without any quorum is summed up once it is over, and told by island when unfolded', async () => {
-    await played(MINORITY.replace('[n3, n4, n5]', '[n3, n4], [n5]'), 31);
+  it('a period has three sentences, and a click unfolds the rest', async () => {
+    const freeze = '{ at: 10 s, type: fault, node: leader, fault: freeze, settings: { duration: 60 s } }';
+    await played(`{ synod: 1, title: Frozen, protocol: raft, nodes: 3, seed: 1, commands: [${freeze}] }`, 30);
     show(StoryPanel);
     await flushThrottled();
-    const sentences = () => texts('.chapter:nth-child(2) .sentences p');
-    const brief = sentences();
-    await unfoldStory();
-    const [first, second] = sentences()
-      .flatMap((text) => /tried (\d+)/.exec(text)?.[1] ?? [])
-      .map(Number);
-    expect(brief).toEqual([
-      'No island had a quorum.',
-      `${first! + second!} ballots chose nothing.`,
-      '2 requests were still waiting.',
-    ]);
+    const brief = texts('.current .sentences p');
+    expect([brief.length, texts('.more')]).toEqual([3, ['More']]);
+    one('.more').click();
+    await settled();
+    expect(texts('.current .sentences p')).toEqual([...brief, 'n2 is 4 commits behind.']);
   });
 
   it(

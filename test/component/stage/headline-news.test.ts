@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
 import { useWhy } from '#renderer/stores/why.ts';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
-import { wholeStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#test/support/whole-story.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';

@@ -1,7 +1,7 @@
 /** A client's retries, in runs whose leaders are cut off again and again. */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { periodStory } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#cluster/results/period-story.ts';
 import { applyOperation, createDatabase } from '#protocols/log-service/database/database.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';
@@ -115,7 +115,7 @@ it('the rows, the headline, the story and the terminal name the same repeat', ()
   expect(JSON.stringify(headlineOf(world, 6, true))).toContain('Slot 6 is chosen: repeat of slot 5, no effect');
   const account = followPeriods(run.header);
   for (const event of eventsOf(cluster.scheduler.log)) account.take(event);
-  const story = account.periods().flatMap((period) => periodStory(period, protocolNamed('multipaxos')));
+  const story = account.periods().flatMap((period) => tellPeriod(period, protocolNamed('multipaxos')).told);
   expect(story.filter((sentence) => sentence.includes('repeat'))).toEqual([
     'Slot 6 repeats the request in slot 5, and has no effect.',
   ]);

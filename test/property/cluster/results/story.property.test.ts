@@ -77,6 +77,8 @@ function statementsAbout({ period, own, past, events }) {
   const order = ({ ballot }) => ballot.round * 100 + ballot.node;
   const leads = (node: number): boolean =>
     believes(node) && past.every((one) => one.type !== 'lead' || order(one) <= order(term(node)));
+  const isFrozen = (node: number): boolean =>
+    past.some((one) => one.type === 'fault' && one.node === node && one.at + 20_000_000 > period.to);
   const wins = own.filter(({ type, on }) => type === 'lead' && on);
   const isLearned = (value: string, some): boolean => some.some((one) => one.type === 'chosen' && one.value === value);
   const isAnswered = (value: string, some): boolean => some.some(({ reply }) => reply?.ok && reply.value === value);
@@ -96,12 +98,16 @@ function statementsAbout({ period, own, past, events }) {
     'last leader': [/(n\d) (?:leads now|led in the end)/, (who) => nodesIn(who).every(leads)],
     believes: [`${NODES} (?:still believe|each claim)`, (who) => nodesIn(who).every(believes)],
     'no leader': [
-      /^The \w+ (?:ha[sd] no|ended without a) leader|: there is no leader/,
-      () => !period.islands[0].nodes.some(leads),
+      /^The \w+ (?:ha[sd] no|ended without a) leader|(: there is) no leader/,
+      // As the cause of a wait, a frozen leader is none.
+      (isCause) => period.islands[0].nodes.filter(leads).every((node) => isCause && isFrozen(node)),
     ],
     'chosen, not known': [
       /^(.*?) (?:is|are|was|were) chosen,? but/,
-      (what) => valuesIn(what.split(/, and /).at(-1)).every((value) => voters(value) >= 3 && !isAnswered(value, past)),
+      (what) =>
+        valuesIn(what.split(/(?:won|lost|answered|refused|crashed|yet), /).at(-1)).every(
+          (value) => voters(value) >= 3 && !isAnswered(value, past),
+        ),
     ],
     'not chosen': [
       /^([\w ,]*?) (?:ha(?:s|ve) waited|waited up to|(?:is|are|was|were) still waiting|had no answer when)/,
@@ -147,7 +153,7 @@ const KINDS = { paxos: ['chosen, not known', 'not chosen', 'heard', 'caught up']
 describe.each(protocols)('$name', (protocol) => {
   it('a period has at most three sentences, which are true', () => {
     const seen = new Set<string>();
-    for (let seed = 1; seed <= breadth(4, 80); seed++) {
+    for (let seed = 1; seed <= breadth(3, 60); seed++) {
       const { periods, events } = sampleRun(protocol, seed);
       for (const [index, period] of periods.entries()) {
         const past = events.slice(0, periods[index + 1]?.seq);

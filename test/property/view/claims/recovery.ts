@@ -1,4 +1,4 @@
-import { wholeStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#test/support/whole-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { recoveryOf } from '#view/model/recovery.ts';
 import { situationOf } from '#view/model/situation.ts';

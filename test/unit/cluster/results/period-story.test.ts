@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wholeStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#test/support/whole-story.ts';
 import { periodColumns, periodsMarkdown } from '#cluster/results/period-table.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';

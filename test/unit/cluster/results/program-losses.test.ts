@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wholeStory } from '#cluster/results/period-story.ts';
+import { wholeStory } from '#test/support/whole-story.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';

@@ -1,6 +1,6 @@
 /** Incidents whose stories once misled. */
 import { expect, it } from 'vitest';
-import { periodStory, tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#cluster/results/period-story.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { reported } from '#test/support/reported.ts';
 import { libraryRun, played } from '#test/support/scenarios.ts';
@@ -15,7 +15,7 @@ const fault = (node: string, name: string, settings: object) => ({ type: 'fault'
 function told(commands: Timed[], fields: object = {}) {
   const run = periodsIn(commands, fields);
   const protocol = protocolNamed(run.cluster.scheduler.header.protocol);
-  return { ...run, protocol, stories: run.periods.map((period) => periodStory(period, protocol).join(' ')) };
+  return { ...run, protocol, stories: run.periods.map((period) => tellPeriod(period, protocol).told.join(' ')) };
 }
 const inThree = (protocol: string, until: number, commands: Timed[], fields = {}) =>
   told(commands, { protocol, nodes: 3, seed: 1, until: `${until} s`, ...fields });
