@@ -1,5 +1,6 @@
 /** The operations that a compared cluster's stores delegate to the comparison. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
+import type { Causes } from '#view/model/stall.ts';
 import type { FeatureStores } from '../stores/feature-stores.ts';
 
 export interface ComparisonHost {
@@ -9,6 +10,8 @@ export interface ComparisonHost {
   /** Seeks all clusters to the time at which this one had `seq` events. */
   seek(seq: number): void;
   showTab(tab: string): void;
+  /** This cluster's diagnosis at the shown time. */
+  causes(): Causes;
 }
 
 export const comparisonHostKey: InjectionKey<ComparisonHost> = Symbol('comparison host');

@@ -12,6 +12,7 @@ import { detailOf, HEADLINE_MAX } from '#view/model/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
 import { termInk, valueInk } from '#view/picture/inks.ts';
 import { forPointer } from '../lib/pointer.ts';
+import { useCauses } from '../stores/causes.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/timeline.ts';
 import { useRun } from '../stores/run.ts';
@@ -41,6 +42,7 @@ const props = defineProps<{
 }>();
 
 const run = useRun();
+const causes = useCauses();
 const checks = useChecks();
 const timeline = useTimeline();
 const selection = useSelection();
@@ -127,7 +129,7 @@ function detailSentences(): readonly string[] {
   const isScripted = run.session?.header.script?.some(({ command }) => command.type === 'propose');
   const rivals = props.values?.split('\n');
   const sentences = detailOf(
-    headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted, false, rivals),
+    headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted, false, rivals, causes.shown),
     situation.value,
   );
   // Before the first slot, the line is an instruction. Later ones may quote the user's values.

@@ -3,6 +3,8 @@ import { latencyQuantile } from '#cluster/network/faults/latency.ts';
 import { say } from '#protocols/kit/face/claim.ts';
 import { phaseProgress } from '#view/model/phases.ts';
 import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
+import type { Causes } from '#view/model/stall.ts';
+import { useCauses } from '../stores/causes.ts';
 import { useRun } from '../stores/run.ts';
 import { throttledTogether } from '../lib/throttle.ts';
 
@@ -13,9 +15,14 @@ const PHASE_MS_MIN = 400;
 /** In a fast run, the situation is worked out only this often, wall ms. */
 const FAST_THROTTLE_MS = 400;
 
+/** An election that is merely under way is no news. */
+const isNew = (now: Causes, before: Causes): boolean =>
+  now.some(({ cause }) => cause.kind !== 'no-leader' && before.every((old) => old.cause.kind !== cause.kind));
+
 /** The situation for the headline, held long enough to be read, and the phase, which is never held. */
 export function useSituation(isMoving: Readonly<Ref<boolean>>) {
   const run = useRun();
+  const causes = useCauses();
   const shown = shallowRef<Situation | null>(null);
   const progress = shallowRef(say``);
   let hold: ReturnType<typeof setTimeout> | undefined;
@@ -27,7 +34,8 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>) {
 
   function update(): void {
     const before = shown.value;
-    const now = run.world && situationOf(run.world, run.session?.header.mutant !== undefined, isMoving.value);
+    const now =
+      run.world && situationOf(run.world, run.session?.header.mutant !== undefined, isMoving.value, causes.shown);
     const phase = run.world && isMoving.value ? phaseProgress(run.world, isPhaseTooShort()) : say``;
     if (phase.text !== progress.value.text) progress.value = phase;
     if (before?.text === now?.text || (hold !== undefined && before && now && stillHolds(before, now))) return;
@@ -47,6 +55,11 @@ export function useSituation(isMoving: Readonly<Ref<boolean>>) {
     seq < before ? release() : updateSoon(null),
   );
   watch([() => run.frameRun, () => run.changes, isMoving], release, { immediate: true });
+  // A new cause is news at once, but its figures can wait.
+  watch(
+    () => causes.shown,
+    (now, before) => (isNew(now, before) ? release() : update()),
+  );
   onUnmounted(() => clearTimeout(hold));
   return { situation: shown, progress };
 }

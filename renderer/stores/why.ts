@@ -1,15 +1,19 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
+import type { World } from '#cluster/world/world.ts';
+import { islandStatus } from '#view/model/islands.ts';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { slotInFocus, urgentSlot } from '#view/model/slots.ts';
+import { isAskersOwn, stallOn } from '#view/model/stall.ts';
 import { whyAdopted } from '#view/model/why/adopted.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyLost } from '#view/model/why/loss.ts';
 import { whyOverwritten } from '#view/model/why/overwritten.ts';
 import type { Explanation } from '#view/model/why/reason.ts';
 import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
-import { whyWaiting } from '#view/model/why/waiting.ts';
+import { waitingSlot, whyWaiting } from '#view/model/why/waiting.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
+import { useCauses } from './causes.ts';
 import { useCone } from './cone.ts';
 import { useRun } from './run.ts';
 import { useTrace } from './trace.ts';
@@ -31,6 +35,7 @@ export const useWhy = defineStore('why', () => {
   const ui = useUi();
   const kept = useTrace();
   const cone = useCone();
+  const causes = useCauses();
   const question = shallowRef<WhyQuestion | null>(null);
   /** The slot of the adoption or overwritten entry that the headline names; `null` if it names none. */
   const news = shallowRef<number | null>(null);
@@ -41,7 +46,7 @@ export const useWhy = defineStore('why', () => {
     const { world, protocol } = run;
     return question.value === null || trace === null || kept.isLoading || world === null
       ? null
-      : { trace, world, protocol };
+      : { trace, world, protocol, causes: causes.shown };
   });
   const subject = computed(() => {
     const slot = question.value !== null && 'slot' in question.value ? question.value.slot : undefined;
@@ -70,7 +75,7 @@ export const useWhy = defineStore('why', () => {
       question.value.type === 'waits' ||
       (question.value.type === 'election' && (isStuck(world) || subject.value === 0))
     )
-      return whyStuck(known);
+      return known.protocol.leaders ? whyStuck(known) : whyWaiting(known, waitingSlot(world));
     const slot = subject.value;
     const latest =
       question.value.type === 'slot' &&
@@ -109,9 +114,18 @@ export const useWhy = defineStore('why', () => {
     const { world } = run;
     // If the protocol puts a particular slot in the headline, explain that slot even if the cluster is stuck.
     if (picked || world === null || urgentSlot(world) !== null) ask({ type: 'slot', slot });
+    else if (isHeldUp(world)) ask({ type: 'waits' });
     else if (news.value !== null) ask({ type: 'slot', slot: news.value, isLatest: true });
     else if (isElectionHeadline(world, slot)) ask({ type: 'election' });
     else ask(isStuck(world) ? { type: 'waits' } : { type: 'slot', slot, isLatest: world.chosen.has(slot) });
+  }
+
+  /** Whether the headline tells a stall. */
+  function isHeldUp(world: World): boolean {
+    const stalls = world.groups
+      .filter((nodes) => islandStatus(world, nodes).able)
+      .map((nodes) => stallOn(causes.shown, nodes));
+    return stalls.some((cause) => cause !== undefined && !isAskersOwn(cause));
   }
 
   function close(): void {

@@ -3,6 +3,10 @@ import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { readEvents, type LogMark } from '#cluster/events/event-log.ts';
 import { FIRST_LOG_MARK } from '#features/search/explore/replay-path.ts';
 import type { Command } from '#cluster/commands/commands.ts';
+import { periodsOf } from '#cluster/results/account.ts';
+import type { Period } from '#cluster/results/period.ts';
+import { ServiceLog } from '#cluster/results/service-log.ts';
+import { causesOf, type Causes } from '#view/model/stall.ts';
 import { logRow } from '#view/text/log.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { DiagramLog } from '#view/picture/diagram/trace.ts';
@@ -22,6 +26,8 @@ interface Choices {
 interface Traced {
   readonly trace: DiagramLog;
   readonly world: World;
+  readonly periods: readonly Period[];
+  readonly causes: Causes;
   readonly protocol: AnyProtocol;
   readonly cluster: InlineCluster;
 }
@@ -43,16 +49,18 @@ export function replayed(
   header: RunHeader,
   cluster: InlineCluster,
   begin: LogMark = FIRST_LOG_MARK,
-): Pick<Traced, 'trace' | 'world'> {
+): Pick<Traced, 'trace' | 'world' | 'periods' | 'causes'> {
   const protocol = protocolNamed(header.protocol);
   const world = createWorld(header);
+  const service = new ServiceLog(world);
   const trace = new DiagramLog(protocol, faceOf(protocol));
   for (const event of readEvents(cluster.scheduler.log.since(begin)!)) {
     const row = logRow(world, event);
     trace.take(row.event, row.packet);
-    applyEvent(world, event);
+    service.take(event, world, applyEvent(world, event));
   }
   cluster.refreshViews();
   for (const [node, view] of cluster.views) applyView(world, node, view);
-  return { trace, world };
+  const periods = periodsOf(header, service.records(), cluster.now);
+  return { trace, world, periods, causes: causesOf(periods.at(-1)!) };
 }

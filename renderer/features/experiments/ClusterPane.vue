@@ -47,6 +47,7 @@ const scope = createClusterApp(
     windowStores: useFeatureStores(),
     seek: (seq) => void comparison.seekEvent(props.cluster, seq),
     showTab,
+    causes: () => comparison.status?.causes[props.cluster] ?? [],
   },
 );
 scope.future.askWhile(() => notes.withholds);

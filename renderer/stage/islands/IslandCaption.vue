@@ -26,7 +26,7 @@ function openMenu(event: MouseEvent): void {
   <button
     type="button"
     class="caption"
-    :class="{ able: island.status.able, receives: island.receives }"
+    :class="{ able: island.status.able, stalled: island.status.isStalled, receives: island.receives }"
     :data-island="island.key"
     :aria-label="name"
     aria-haspopup="menu"
@@ -72,5 +72,9 @@ b:not(:empty) {
   margin-right: 4px;
   color: var(--text);
   font-weight: 600;
+}
+
+.stalled b {
+  color: var(--warn);
 }
 </style>

@@ -2,6 +2,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { Groups } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { stableList } from '../../lib/stable.ts';
+import { useCauses } from '../../stores/causes.ts';
 import { useRun } from '../../stores/run.ts';
 import { captionStatus, changeText, pendingChange } from '#view/stage/captions.ts';
 import { islandKey, type StageLayout } from '#view/stage/layout/layout.ts';
@@ -22,9 +23,12 @@ interface IslandOptions {
 
 export function useIslands({ shown, layout, preview, held, regroup }: IslandOptions) {
   const run = useRun();
+  const causes = useCauses();
   const shownIslands = shallowRef(regroup(shown.value));
   const change = computed(() => (run.world === null ? null : pendingChange(run.world)));
   const worldAfterDrop = () => (preview.topology.value ? { ...run.world!, ...preview.topology.value } : run.world!);
+  // A drop that changes links ends the present causes.
+  const causesAfterDrop = () => (preview.changes.value ? [] : causes.shown);
   const islands = stableList(
     () =>
       shownIslands.value.map((island): IslandView => {
@@ -33,7 +37,7 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
         return {
           ...island,
           key,
-          status: captionStatus(worldAfterDrop(), island.nodes, change.value, run.withholds),
+          status: captionStatus(worldAfterDrop(), island.nodes, change.value, run.withholds, causesAfterDrop()),
           captionWidth: Math.round(place === undefined ? PREVIEW_CAPTION : place.caption.right - place.caption.left),
           receives: preview.changes.value && held.value.some((node) => island.nodes.includes(node)),
         };

@@ -2,6 +2,7 @@
 import { computed, shallowRef, watch } from 'vue';
 import { slotInFocus } from '#view/model/slots.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { useCauses } from '../../stores/causes.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { cardsOf, type Focus, type NodeCard } from '#view/stage/nodes/cards.ts';
@@ -16,6 +17,7 @@ const FOLLOWED_MAX = 4;
  */
 export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (node: NodeId) => void) {
   const run = useRun();
+  const causes = useCauses();
   const selection = useSelection();
   const cards = shallowRef<readonly NodeCard[]>([]);
   const slot = computed(() => (run.world === null ? 0 : slotInFocus(run.world, selection.slot)));
@@ -33,6 +35,7 @@ export function useCards(leaving: () => ReadonlyMap<NodeId, string>, decided: (n
       fast: run.fast,
       blurs: blurs.value,
       withholds: run.withholds,
+      causes: causes.shown,
       now: run.frameNow,
       leaving: leaving(),
     };

@@ -8,7 +8,6 @@ import { commandOfClient } from '../log-service/command.ts';
 import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
-import { logDuel } from '../paxos-family/face/now.ts';
 import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import { pill } from '../paxos-family/face/pill.ts';
 import {
@@ -100,8 +99,6 @@ export const multipaxosFace: Face = {
 };
 
 function now(cluster: FaceCluster): FaceHeadline {
-  const duel = logDuel(cluster);
-  if (duel !== null) return duel;
   const [leader] = leadersIn(cluster);
   if (leader === undefined) return electionHeadline(cluster);
   const pending = (leader.view?.slots ?? []).filter(

@@ -21,15 +21,11 @@ export interface Proposing {
   readonly accepts: readonly NodeId[];
   /** The ballot of the highest vote that the promises reported. @default none */
   readonly reported?: Ballot;
-  /** Number of times that a higher ballot preempted the proposer. @default 0 */
-  readonly overtaken?: number;
 }
 
 export interface PaxosReplica extends ReplicaView {
   /** The highest ballot promised, for all slots; `null` for none. */
   readonly promised: Ballot | null;
-  /** Number of preemptions since the last applied slot. @default 0 */
-  readonly overtaken?: number;
   /** For a candidate: the members whose promises are complete, and the number needed. */
   readonly candidacy?: { readonly ballot: Ballot; readonly promises: readonly NodeId[]; readonly goal: number };
 }

@@ -90,9 +90,7 @@ function island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus {
   const servers = cluster.servers.filter(
     (server) => server.responsive && nodes.includes(server.node) && replicaOf(server)?.memberStatus !== 'rebuilding',
   );
-  const status = majorityIsland(cluster, servers, groupsAmong(servers) ?? [cluster.voters], 'member');
-  const terms = status.able ? termsWithoutLeader(servers) : 0;
-  return terms >= FAILED_FROM ? { ...status, verdict: `no leader in ${terms} terms`, isStalled: true } : status;
+  return majorityIsland(cluster, servers, groupsAmong(servers) ?? [cluster.voters], 'member');
 }
 
 /** Returns the membership that an island uses: that of its leader, or else that of its longest log. */
@@ -103,18 +101,6 @@ function groupsAmong(servers: readonly FaceServer[]): RaftReplica['groups'] | un
   );
   const replica = first && replicaOf(first);
   return replica?.highest === 0 ? undefined : replica?.groups;
-}
-
-/** After this many terms without a leader, an island's caption reports failing elections. */
-const FAILED_FROM = 3;
-
-/** Counts the terms since the last leader. Every leader starts its term with an entry, so the logs reveal it. */
-function termsWithoutLeader(servers: readonly FaceServer[]): number {
-  if (servers.some((server) => server.leads !== null)) return 0;
-  const led = servers.map(({ view }) => view?.slots.map((slot) => (slot as RaftSlot).entry?.rank.round ?? 0) ?? []);
-  // A view of a fully compacted log does not show the last leader's term.
-  if (servers.some((server, i) => led[i]!.length === 0 && (replicaOf(server)?.highest ?? 0) > 0)) return 0;
-  return Math.max(0, ...servers.map((server) => replicaOf(server)?.term ?? 0)) - Math.max(0, ...led.flat());
 }
 
 const haveCopies = phrase('copies', (copies) => `${sharesText([copies])} have entry ${copies.slot}`);

@@ -10,6 +10,7 @@ import type { Film, Reel } from '../stage/film/film.ts';
 import { Recorder } from '../stage/film/recorder.ts';
 import { hiddenKinds } from './diagram.ts';
 import { cutText, type Exporter, type RunWriter, type ExportSubject } from './format.ts';
+import type { Period } from '#cluster/results/period.ts';
 import { periodCounter } from './results.ts';
 
 /**
@@ -38,30 +39,22 @@ export const animation: Exporter = {
 export const handout: Exporter = {
   groups,
   extension: 'html',
-  writer(subject) {
-    const counter = periodCounter(subject);
-    const film = filmWriter('handout', subject, (reel, until) =>
-      JSON.stringify({ ...reel, results: resultsHtml(subject.header, counter.periods(until)) }),
-    );
-    return {
-      ...film,
-      write: (row) => counter.take(row) + film.write(row),
-      skip(row) {
-        counter.take(row);
-        film.skip!(row);
-      },
-    };
-  },
+  writer: (subject) =>
+    filmWriter('handout', subject, (reel, periods) =>
+      JSON.stringify({ ...reel, results: resultsHtml(subject.header, periods) }),
+    ),
 };
 
 function filmWriter(
   picture: keyof typeof SIZE_MAX,
   subject: ExportSubject,
-  textOf: (reel: Omit<Reel, 'name'>, until: number) => string,
+  textOf: (reel: Omit<Reel, 'name'>, periods: readonly Period[]) => string,
 ): RunWriter {
   const { protocol, from, notes, world } = subject;
+  const counter = periodCounter(subject);
   const recorder = new Recorder({
     ...subject,
+    causes: counter.causes,
     isGiven: subject.header.given !== undefined,
     hidden: hiddenKinds(subject),
     notes: picture === 'handout' ? notes : [],
@@ -112,8 +105,12 @@ function filmWriter(
       lines.push({ at, text: plainSentence(protocol, row) + newValuesText(world, event) });
   }
 
-  function take({ event, packet }: LogRow): void {
-    if (film !== null || event.at < from) return;
+  function take(row: LogRow): void {
+    if (film === null && row.event.at >= from) record(row);
+    counter.take(row);
+  }
+
+  function record({ event, packet }: LogRow): void {
     if (recorder.size < SIZE_MAX[picture] && lines.length + breaches.length < LINES_MAX)
       return recorder.take(event, packet);
     const notice = cutText(picture, event, subject);
@@ -142,7 +139,7 @@ function filmWriter(
           lines: [...stepLines(), ...[...lines, ...breachLines()].map(afterQuestions)].sort((a, b) => a.at - b.at),
           notes: timed.filter(({ at }) => at >= from && at <= shown.until),
         },
-        until,
+        counter.periods(until),
       );
     },
   };

@@ -20,6 +20,7 @@ import { adopted, adoptionReason, althoughWanted, leadersAdoption, ownValue, slo
 import { failureLine, programLine } from './program-line.ts';
 import { repeatText } from './repeats.ts';
 import { isSlotRecent, tallyAt } from './slots.ts';
+import { causeReason, causeSentence, isAskersOwn, stallOn, type Causes } from './stall.ts';
 import { quorumsOf, votersOf } from './voters.ts';
 import {
   abridged,
@@ -68,6 +69,7 @@ export function headlineOf(
   scripted = false,
   fast = false,
   rivals: readonly string[] = [],
+  causes: Causes = [],
 ): HeadlineText {
   const {
     lead = say``,
@@ -75,7 +77,7 @@ export function headlineOf(
     why,
     tone = 'open',
     value,
-  } = draftOf(world, slot, picked, fast, rivals) ?? idleLine(slot, scripted);
+  } = draftOf(world, slot, picked, fast, rivals, causes) ?? idleLine(slot, scripted);
   const { claims } = joined([lead, what, why]);
   return { lead: lead.text, tone, rest: what.text, why: why.text, claims, ...(value !== undefined && { value }) };
 }
@@ -86,6 +88,7 @@ function draftOf(
   picked: boolean,
   fast: boolean,
   rivals: readonly string[],
+  causes: Causes,
 ): HeadlineDraft | null {
   const face = faceIn(world);
   const chosen = world.chosen.get(slot);
@@ -95,6 +98,8 @@ function draftOf(
     const line = hidesVotes(face) ? programLine(world, slot) : failureLine(world);
     if (line !== null) return line;
   }
+  const stall = picked && chosen !== undefined ? null : stallLine(world, causes);
+  if (stall !== null) return stall;
   if (chosen !== undefined && (!isLog || picked)) return chosenLine(world, face, chosen, rivals);
   const own = ownLine(world, face, slot);
   const stuck = own?.urgent ? null : stuckLine(world, face);
@@ -121,6 +126,16 @@ function draftOf(
   const adoption = isLog && !fast && !picked ? leadersAdoption(world) : undefined;
   if (adoption !== undefined) return { ...line, why: say`${adoptionReason(adoption, face)} ${line.why}` };
   return saving.length > 0 && !fast && line.tone === undefined ? { ...line, why: say`${line.why} ${disks}` } : line;
+}
+
+/** The headline for an island that could decide, and is held up. */
+function stallLine(world: World, causes: Causes): HeadlineDraft | null {
+  for (const nodes of causes.length === 0 ? [] : world.groups) {
+    const cause = stallOn(causes, nodes);
+    if (cause !== undefined && !isAskersOwn(cause) && islandStatus(world, nodes).able)
+      return { what: causeSentence(cause, world), why: causeReason(cause, world) };
+  }
+  return null;
 }
 
 /** The headline for requests that are on their way although nobody pursues them any more. */

@@ -1,4 +1,6 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
+import { causeBrief } from '#cluster/results/cause/cause-text.ts';
+import type { Cause } from '#cluster/results/cause/cause.ts';
 import type { World } from '#cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';
 import { connected, directionOf } from '#cluster/network/topology.ts';
@@ -19,6 +21,7 @@ import { overwriteLine } from './overwrite.ts';
 import { leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
 import { latestDecision, slotInFocus } from './slots.ts';
+import { causeSentence, isAskersOwn, stallOn, type Causes } from './stall.ts';
 import { slotWord } from './words.ts';
 import { lastSlotOf } from './proposal-slot.ts';
 
@@ -67,7 +70,6 @@ const onlyReach = phrase(
   ({ nodes }, list: List, hasClients: boolean) =>
     `${hasClients ? 'Of the servers, only' : 'Only'} ${list(nodes)} ${nodes.length === 1 ? 'reaches' : 'reach'} both sides.`,
 );
-const noLearnerTells = phrase('untold', ({ nodes }) => `No learner can tell ${shortList(nodes)} what is chosen.`);
 const allConnected = phrase('whole', ({ count }) =>
   count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
 );
@@ -80,10 +82,10 @@ const areQuorum = phrase('island', (_, count: number) => `${count === 1 ? 'is' :
  * @param isMutant the protocol is broken on purpose, so even a quorum may never decide
  * @param isMoving time passes, so the phase is left to `progressOf`, and the latest decision stays until the next
  */
-export function situationOf(world: World, isMutant = false, isMoving = false): Situation {
+export function situationOf(world: World, isMutant = false, isMoving = false, causes: Causes = []): Situation {
   const fits = (some: readonly Statement[]): boolean => joined(some, ' ').text.length <= HEADLINE_MAX;
   // Names matter more than the closing remark, the phase more than names, and every fault more than the phase.
-  const wordings = wordingsOf(world, isMutant, isMoving);
+  const wordings = wordingsOf(world, isMutant, isMoving, causes);
   // Changed links give way to every other fault, since the stage has their labels too.
   const choices = linkWordings(world).flatMap((links) =>
     wordings.flatMap(({ facts, remark }) => [
@@ -121,7 +123,12 @@ export function isStarting({ at, nodes }: World): boolean {
 }
 
 /** Returns the sentences by importance, in wordings from longest to shortest. */
-function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts: Statement[]; remark: Statement[] }[] {
+function wordingsOf(
+  world: World,
+  isMutant: boolean,
+  isMoving: boolean,
+  causes: Causes,
+): { facts: Statement[]; remark: Statement[] }[] {
   const face = faceIn(world);
   const servers = [...world.nodes.values()].filter(({ node }) => !isClient(node));
   if (isStarting(world)) return [{ facts: [say`The nodes are starting.`], remark: [] }];
@@ -143,15 +150,22 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
   const isLeaderAway = obstacle !== null && away.includes(leader!.node);
   const opening = openingOf(world);
   const beginnings = isMoving ? lastingBeginningsOf(world, opening, able.length > 0) : beginningsOf(world, opening);
-  const untold = untoldOf(world, able);
-  // Why the proposers never finish matters more than the latest decision.
-  if (untold.length > 0) beginnings.push({ opening: null, phase: null });
+  const stall = able.map(({ nodes }) => stallOn(causes, nodes)).find((one) => one !== undefined);
+  const stalled = stall === undefined ? null : causeSentence(stall, world);
+  const isHeldUp = stall !== undefined && !isAskersOwn(stall);
+  // Why nothing is decided matters more than the latest decision.
+  if (isHeldUp) beginnings.push({ opening: null, phase: null });
+  const lack = able.length === 0 && !face.outcome ? closestLack(causes) : undefined;
   const blocked = blockedOf(world);
   const stuckText = opening?.claims[0]?.type === 'chosen' && !face.isOpaque ? noMore(face.stuck) : face.stuck;
-  const stuck = lastChance(
+  const last = lastChance(
     world,
     islands.map(({ status }) => status),
-  ) ?? { text: `${capital(stuckText)}.`, claims: islands.flatMap((one) => can(one, false).claims) };
+  );
+  const stuck = (count: string): Statement =>
+    last ?? { text: `${capital(stuckText)}${count}.`, claims: islands.flatMap((one) => can(one, false).claims) };
+  // The captions have the count too, so it gives way to the faults.
+  const counts = lack ? [`: ${causeBrief(lack, protocolNamed(world.protocol))}`, ''] : [''];
 
   function leaderSentence(list: List): Statement | null {
     if (opening !== null || leader === null) return opening;
@@ -172,16 +186,19 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
   }
 
   function remarkOn(facts: readonly Statement[]): Statement[] {
-    if (face.isOpaque || !main?.status.able || main.status.isStalled || untold.length > 0) return [];
+    if (face.isOpaque || !main?.status.able || main.status.isStalled || stall !== undefined) return [];
     const rest = from.filter((node) => !frozen.includes(node)).length;
     if (facts.length === 0) return isMutant ? [] : [say`${allConnected({ count: rest })} and ${can(main, false)}.`];
     if (rest === servers.length || (leader !== null && !isLeaderAway)) return [];
     return [say`The other ${numberText(rest)} ${isMutant ? areQuorum(main, rest) : can(main, true)}.`];
   }
 
-  const wordings = [shortList, counted].map((list) => {
+  const ways = counts.flatMap((count) =>
+    (count === '' ? [shortList, counted] : [shortList]).map((list) => ({ list, count })),
+  );
+  const wordings = ways.map(({ list, count }) => {
     const faults = [
-      able.length === 0 && !hidesVotes(face) && blocked.length === 0 ? stuck : null,
+      able.length === 0 && !hidesVotes(face) && blocked.length === 0 ? stuck(count) : null,
       main === undefined && islands.length > 1 ? isSplit({ count: islands.length }) : null,
       outsiders(list),
       down.length > 0 && opening?.claims.some((one) => one.type === 'status' && one.status === 'down') !== true
@@ -191,8 +208,8 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
       blocked.length > 0
         ? { text: `${list(blocked.map(({ node }) => node))} ${are(blocked)} blocked.`, claims: blocked }
         : null,
-      untold.length > 0 ? noLearnerTells({ nodes: untold }) : null,
       cutsSentence(world, running, list),
+      isHeldUp ? null : stalled,
     ].filter((one) => one !== null);
     return { list, faults };
   });
@@ -201,7 +218,12 @@ function wordingsOf(world: World, isMutant: boolean, isMoving: boolean): { facts
     wordings.map(({ list, faults }) => {
       const first = beginning.opening === opening ? leaderSentence(list) : beginning.opening;
       const news = 'overwrite' in beginning ? beginning.overwrite : null;
-      const facts = [news, first, beginning.phase, ...faults].filter((one) => one !== null);
+      const cause = isHeldUp ? stalled : null;
+      const told = cause === null && lack === undefined ? [beginning.phase, ...faults] : [...faults, beginning.phase];
+      // That there is no leader goes without saying where elections fail.
+      const facts = [news, cause, isHeldUp && leader === null && face.logRows ? null : first, ...told].filter(
+        (one) => one !== null,
+      );
       const remark = remarkOn(facts);
       if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);
       return { facts, remark };
@@ -266,25 +288,13 @@ function openingOf(world: World): Statement | null {
   const chosen = world.chosen.get(slot);
   if (chosen !== undefined)
     return world.client.enabled && face.phases === undefined ? null : briefDecision(world, chosen);
-  const own = face.now(clusterOf(world), slot);
-  if (own?.isLasting) return own.what;
   return isLog && leaderOf(world) === null ? say`${leads({ rank: null })}.` : null;
 }
 
-/** The proposers that can have a value chosen, but would retry for ever: only a learner tells them of the decision. */
-function untoldOf(world: World, able: readonly Island[]): NodeId[] {
-  // By hand nobody retries, and the leader of a log counts its own votes.
-  if (world.byHand || protocolNamed(world.protocol).leaders) return [];
-  const { servers, isSameIsland, reaches } = clusterOf(world);
-  const learners = servers.filter(({ roles }) => roles.includes('learner'));
-  if (learners.length === 0) return [];
-  return servers
-    .filter(({ responsive, roles }) => responsive && roles.includes('proposer'))
-    .map(({ node }) => node)
-    .filter((node) => able.some(({ nodes }) => nodes.includes(node)))
-    .filter(
-      (to) => !learners.some(({ node, responsive }) => responsive && isSameIsland(node, to) && reaches(node, to)),
-    );
+/** The missing quorum of the island that is closest to one. */
+function closestLack(causes: Causes): Cause | undefined {
+  const lacks = causes.flatMap(({ cause }) => (cause.kind === 'no-quorum' ? cause : []));
+  return lacks.sort((a, b) => b.nodes.length - a.nodes.length)[0];
 }
 
 /** The waits of servers that have given their vote, and need the word of a server that is down or on another island. */

@@ -6,6 +6,7 @@ import { capital } from '#util/format.ts';
 import { quorumStatus, shownStatus } from '../model/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';
+import { stallOn, withStall, type Causes } from '../model/stall.ts';
 import { withheldStatus } from '../model/withheld.ts';
 import { widthOf } from './nodes/fit-text.ts';
 
@@ -39,9 +40,10 @@ export function captionStatus(
   nodes: readonly NodeId[],
   change: MemberChange | null,
   withholds = false,
+  causes: Causes = [],
 ): IslandStatus {
   if (withholds) return withheldStatus(world, nodes);
-  const status = shownStatus(world, nodes);
+  const status = withStall(shownStatus(world, nodes), stallOn(causes, nodes), world);
   if (status.shares.length !== 1) return status;
   if (change === null) {
     // Beside five discs, `3 of 3` needs its noun.
@@ -67,7 +69,7 @@ export function captionOf(status: IslandStatus, size: number, room: number) {
     [verdict, share],
     [verdict, share.replace(/ [a-z]+s$/, '')],
     [verdict, ''],
-    [verdict.replace(/ leads, but .*/, ' is stuck').split(/:|,| without |(?<=finish) /)[0]!, ''],
+    [status.isStalled && !verdict.includes(':') ? 'Stalled' : verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
     ['', share],
     ['', countShort.split(',')[0]!],
   ] as const;

@@ -39,11 +39,11 @@ export function sceneOf(world: World, layout: StageLayout, focus: Focus, previou
     layout,
     headline: focus.withholds
       ? questionHeadline
-      : headlineOf(world, focus.slot, focus.picked, true, focus.fast, cards[0]?.values?.split('\n')),
+      : headlineOf(world, focus.slot, focus.picked, true, focus.fast, cards[0]?.values?.split('\n'), focus.causes),
     regions: regionStatuses(world),
     islands: layout.islands.map((island) => ({
       ...island,
-      status: captionStatus(world, island.nodes, change, focus.withholds),
+      status: captionStatus(world, island.nodes, change, focus.withholds, focus.causes),
     })),
     cards,
     strip: stripOf(world, focus.withholds),

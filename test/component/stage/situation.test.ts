@@ -53,15 +53,15 @@ it.each([
 });
 
 it.each([
-  [[split(range(1, 5), [6])], 'n6 is cut off. No learner can tell n4 and n5 what is chosen.'],
-  [[crash(6)], 'n6 is down. No learner can tell n4 and n5 what is chosen.'],
-  [[cut([6, 4])], 'No learner can tell n4 what is chosen. Link n6 → n4 is cut.'],
+  [[split(range(1, 5), [6])], 'No learner can tell n4 and n5 what is chosen. n6 is cut off.'],
+  [[crash(6)], 'No learner can tell n4 and n5 what is chosen. n6 is down.'],
+  [[cut([6, 4]), { type: 'propose', node: 4 }], 'No learner can tell n4 what is chosen. Link n6 → n4 is cut.'],
   [[cut([4, 6])], 'Red is chosen. Link n4 → n6 is cut.'],
 ])('the headline names the proposers that no learner reaches after %j', (faults, text) => {
   const roles = ['acceptor', 'acceptor', 'acceptor', 'proposer', 'proposer', 'learner'].map((role) => [role]);
   const commands = [[1000, { type: 'propose', node: 4, value: 'red' }], ...faults.map((fault) => [5 * SECOND, fault])];
-  const { world } = traced({ nodes: 6, config: { roles }, until: 6 * SECOND, commands });
-  for (const isMoving of [false, true]) expect(situationOf(world, false, isMoving).text).toBe(text);
+  const { world, causes } = traced({ nodes: 6, config: { roles }, until: 6 * SECOND, commands });
+  for (const isMoving of [false, true]) expect(situationOf(world, false, isMoving, causes).text).toBe(text);
 });
 
 it('a mutant’s quorum is not promised a decision', () => {
@@ -122,6 +122,7 @@ describe('the headline', () => {
   ])('states what %s shows', async (name, seconds, text) => {
     await play(await opened(name), seconds * SECOND);
     show(StageHeadline, { slotNumber: 1 });
+    await settled();
     expect(now()).toMatch(text);
   });
 

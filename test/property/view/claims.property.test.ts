@@ -230,7 +230,7 @@ it('the claims hold while the only learner is cut off, and then down', SLOW, () 
       { at: 3 s, type: partition, groups: [[n1, n2, n3]] }, { at: 4 s, type: crash, node: n3 }] }`);
   const { checked, refuted } = audit({ ...run, name: 'learner', eventsMax: 300, strideMax: 5 });
   expect(refuted).toEqual([]);
-  expect(checked).toContain('situation: untold');
+  expect(checked).toContain('situation: no-learner');
 });
 
 it('a line about the harm stands for a conflict only with its slot and both of its values', () => {

@@ -92,6 +92,8 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
       return `${shortList(nodes)} ${tense('keep', 'kept')} overtaking each other`;
     case 'retry':
       if (cause.after === null) return `TCP ${tense('has', 'had')} yet to resend a message of ${nodeList(nodes)}`;
+      if (cause.server !== null)
+        return `${nodeList(nodes)} asked ${nameOf(cause.server)} in vain, and ${tense('tries', 'tried')} another after ${roundedText(cause.after, 2)}`;
       return `${nodeList(nodes)} ${tense('asks', 'asked')} again only after its timeout of ${roundedText(cause.after, 2)}`;
     case 'unknown':
       return 'Synod cannot tell why';

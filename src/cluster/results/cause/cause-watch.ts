@@ -3,6 +3,7 @@ import { sameJson } from '#util/json.ts';
 import type { RunEvent } from '../../events/events.ts';
 import { linkFaults } from '../../network/faults/registry.ts';
 import type { World } from '../../world/world.ts';
+import type { Change } from '../changes.ts';
 import type { ErasedServers } from '../leadership.ts';
 import type { AddRecord, ServiceRecord, ServiceRequest } from '../records.ts';
 import { HEALTHY, type AskerCause, type Cause, type Diagnosis, type IslandCause } from './cause.ts';
@@ -48,6 +49,7 @@ export class CauseWatch {
   private changedAt = -1;
   private isFaulty = false;
   private nextLook = 0;
+  private thawAt = Infinity;
   private reach: Reach | null;
   private outlooks = new Map<NodeId | readonly NodeId[], Outlook>();
   /** The records of the event that is being read. */
@@ -78,8 +80,11 @@ export class CauseWatch {
 
   /** Must be called for every event, after its records. @param world the state after the event */
   take(event: RunEvent, world: World, down: readonly NodeId[], erased: ErasedServers): void {
-    if (this.reach !== null && (this.reach.world !== world || this.reach.until <= event.at)) this.refresh();
+    const hasThawed = this.thawAt <= event.at;
+    if (hasThawed) this.refresh();
+    else if (this.reach?.world !== world) this.reach = null;
     const reach = this.reach ?? this.survey(new Reach(world, down, erased));
+    if (hasThawed) this.restart(event.at, [], reach);
     if (this.evidence.take(event, reach, this.isFaulty)) this.nextLook = 0;
     if (this.news.length > 0) for (const record of this.news.splice(0)) this.follow(record, reach);
     if (event.at >= this.nextLook) this.look(reach, event.at);
@@ -92,14 +97,21 @@ export class CauseWatch {
     const isCut = world.groups.length + world.cuts.size > 1 || down.length + reach.frozen.length > 0;
     this.isFaulty = isCut || world.holding || [world.network, ...world.links.values()].some(mayLose);
     this.outlooks = new Map();
+    this.thawAt = reach.until;
     return (this.reach = reach);
   }
 
   private follow(record: ServiceRecord, reach: Reach): void {
     const { evidence } = this;
     switch (record.type) {
-      case 'asked':
-        return void this.waits.set(record.request, this.startOf(record.request.node, record.at, reach));
+      case 'asked': {
+        const { node } = record.request;
+        this.waits.set(record.request, this.startOf(node, record.at, reach));
+        if (!this.isFaulty || this.diagnosis.askers.some((one) => one.node === node)) return;
+        const island = this.islands.find((nodes) => nodes.includes(node))!;
+        if (this.outlookOf(reach, island, node).obstacle !== null) this.nextLook = 0;
+        return;
+      }
       case 'answered':
       case 'refused':
       case 'abandoned':
@@ -134,16 +146,17 @@ export class CauseWatch {
       case 'decided':
         // A leader that decides has won its duel.
         if (this.protocol.leaders && evidence.bids.size > 0)
-          for (const [node, bid] of evidence.bids) if (bid.overtaken > 0) evidence.bids.set(node, { ...bid, overtaken: 0 });
+          for (const [node, bid] of evidence.bids)
+            if (bid.overtaken > 0) evidence.bids.set(node, { ...bid, overtaken: 0 });
         return;
       case 'act':
         this.islands = record.islands.map(({ nodes, clients }) => [...nodes, ...clients]);
-        if (record.seq >= 0) this.restart(record, reach);
+        if (record.seq >= 0) this.restart(record.at, record.changes, reach);
     }
   }
 
   /** What went wrong under other faults proves nothing about these. */
-  private restart({ at, changes }: Extract<ServiceRecord, { type: 'act' }>, reach: Reach): void {
+  private restart(at: number, changes: readonly Change[], reach: Reach): void {
     this.changedAt = at;
     this.idle = this.startOf(ISLAND, at, reach);
     this.failures.clear();
@@ -171,7 +184,7 @@ export class CauseWatch {
       if (!oldest.has(node)) oldest.set(node, start);
       waiting.add(node);
     }
-    this.nextLook = reach.until;
+    this.nextLook = Infinity;
     const askers: AskerCause[] = [];
     const islands: IslandCause[] = [];
     for (const island of this.islands) {
@@ -198,12 +211,27 @@ export class CauseWatch {
     const [sent, lost] = this.trafficOf(asker, reach);
     const traffic = [sent - start.traffic[0], lost - start.traffic[1]] as const;
     const { unled, changedAt } = this;
-    const waiting = { ...start, asker, island, traffic, leader, unled, changedAt, rounds: this.rounds.count, stallAfter };
+    const waiting = {
+      ...start,
+      asker,
+      island,
+      traffic,
+      leader,
+      unled,
+      changedAt,
+      rounds: this.rounds.count,
+      stallAfter,
+    };
     const cause = obstacle ?? stallCause(reach, this.evidence, waiting, now);
     if (cause === null) return null;
     const old = this.diagnosis.askers.find(({ node }) => node === asker);
     const begins = old?.cause.kind === cause.kind ? old.since : now;
-    return { node: asker, cause, since: obstacle !== null || cause.kind === 'no-leader' ? begins : start.since, stallAfter };
+    return {
+      node: asker,
+      cause,
+      since: obstacle !== null || cause.kind === 'no-leader' ? begins : start.since,
+      stallAfter,
+    };
   }
 
   private outlookOf(reach: Reach, island: readonly NodeId[], asker: NodeId): Outlook {

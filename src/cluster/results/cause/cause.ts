@@ -42,8 +42,11 @@ export interface CauseFields {
   /** `nodes` have campaigned, in this many different `rounds`. */
   'no-leader': { rounds: number };
   duel: unknown;
-  /** Nothing is in the way any more, but the node asks again only `after` its timeout; if `null`, TCP has yet to resend. */
-  retry: { after: number | null };
+  /**
+   * The cluster could answer, but the node asks again only `after` its timeout; if that is `null`, TCP has yet to
+   * resend. `server` is the one that a client asked, if it cannot answer.
+   */
+  retry: { after: number | null; server: NodeId | null };
   unknown: unknown;
 }
 

@@ -29,6 +29,8 @@ export interface Bid extends Candidacy {
 interface SetTimer {
   readonly at: number;
   readonly after: number;
+  /** Whether it was set with a request, and so awaits the answers. Without a leader, any other timer is a pause. */
+  readonly isDeadline: boolean;
 }
 
 /** The index at which the packets between servers are counted. */
@@ -45,6 +47,8 @@ export class Evidence {
   /** When one of a node's own messages was last lost at random, and when one last went to a node that could not answer. */
   readonly lostAt: number[];
   readonly strayedAt: number[];
+  /** That node, for each client. */
+  readonly strayedTo: number[];
   readonly #protocol: AnyProtocol;
   readonly #isNeeded: readonly boolean[];
   readonly #isRequest: readonly boolean[];
@@ -54,7 +58,9 @@ export class Evidence {
   readonly #flying: Map<number, number>;
   /** By node and name. */
   readonly #timers: Map<string, SetTimer>;
-  readonly #askedAt: number[];
+  /** Whether the step that is being read has sent a request, and the key of the timer that it has set. */
+  #hasAsked: boolean;
+  #set: string | null;
   /** The timer of the step that is being read. */
   #firing: (SetTimer & { readonly node: NodeId; readonly name: string }) | null;
 
@@ -63,18 +69,22 @@ export class Evidence {
     const times = (old?: readonly number[], first = -1): number[] => [...(old ?? Array<number>(ACTORS).fill(first))];
     this.#protocol = protocol;
     this.#isNeeded = messages.map(({ routine, name }) => routine !== true && name !== faceOf(protocol).gossip?.kind);
-    this.#isRequest = messages.map((one) => isOfPhase(one) && one === messages.find((m) => m.family === one.family));
+    this.#isRequest = messages.map(
+      (one) => !protocol.leaders && isOfPhase(one) && one === messages.find((m) => m.family === one.family),
+    );
     this.expiries = new Map(from?.expiries);
     this.hasty = new Map(from?.hasty);
     this.bids = new Map(from?.bids);
     this.deadlines = new Map(from?.deadlines);
     this.lostAt = times(from?.lostAt);
     this.strayedAt = times(from?.strayedAt);
+    this.strayedTo = times(from?.strayedTo);
     this.#sent = times(from && from.#sent, 0);
     this.#lost = times(from && from.#lost, 0);
     this.#flying = new Map(from && from.#flying);
     this.#timers = new Map(from && from.#timers);
-    this.#askedAt = times(from && from.#askedAt);
+    this.#hasAsked = from ? from.#hasAsked : false;
+    this.#set = from ? from.#set : null;
     this.#firing = from ? from.#firing : null;
   }
 
@@ -87,16 +97,20 @@ export class Evidence {
 
   /** @returns whether there is new evidence that may be told at once */
   take(event: RunEvent, reach: Reach, isFaulty: boolean): boolean {
-    if (this.#firing !== null && isStep(event.type)) this.#firing = null;
+    if (isStep(event.type)) {
+      this.#firing = this.#set = null;
+      this.#hasAsked = false;
+    }
     switch (event.type) {
       case 'send': {
         const { node, to, kind } = event;
         if (!this.#isNeeded[kind] || to === node) return false;
-        if (this.#isRequest[kind]) this.#askedAt[node] = event.at;
+        if (this.#isRequest[kind] && !this.#hasAsked) this.#onRequest();
         this.#count(this.#sent, node, to);
         if (!isFaulty) return false;
         this.#flying.set(event.packet, directionKey(node, to));
-        if (!reach.responds(to) || !reach.talks(node, to, true)) this.strayedAt[node] = event.at;
+        if (!reach.responds(to) || !reach.talks(node, to, true))
+          [this.strayedAt[node], this.strayedTo[node]] = [event.at, to];
         return false;
       }
       case 'deliver':
@@ -108,8 +122,9 @@ export class Evidence {
         this.#onMishap(event, reach);
         return false;
       case 'setTimer':
-        if (!isClient(event.node))
-          this.#timers.set(event.node + ' ' + event.name, { at: event.at, after: event.due - event.at });
+        if (isClient(event.node)) return false;
+        this.#set = event.node + ' ' + event.name;
+        this.#timers.set(this.#set, { at: event.at, after: event.due - event.at, isDeadline: this.#hasAsked });
         return false;
       case 'cancelTimer':
         this.#timers.delete(event.node + ' ' + event.name);
@@ -149,8 +164,15 @@ export class Evidence {
     const old = this.bids.get(node);
     const isAgain = old?.slot === candidacy.slot;
     const isOvertaken =
-      isAgain && [...this.bids.values()].some(({ slot, rank }) => slot === old.slot && compareRanks(rank, old.rank) > 0);
+      isAgain &&
+      [...this.bids.values()].some(({ slot, rank }) => slot === old.slot && compareRanks(rank, old.rank) > 0);
     this.bids.set(node, { ...candidacy, at, overtaken: isAgain ? old.overtaken + Number(isOvertaken) : 0 });
+  }
+
+  #onRequest(): void {
+    this.#hasAsked = true;
+    const timer = this.#set === null ? undefined : this.#timers.get(this.#set);
+    if (timer !== undefined) this.#timers.set(this.#set!, { ...timer, isDeadline: true });
   }
 
   #onTimer({ node, name, at }: Extract<RunEvent, { type: 'timer' }>, reach: Reach): boolean {
@@ -159,8 +181,7 @@ export class Evidence {
     this.#timers.delete(node + ' ' + name);
     this.#firing = { ...timer, node, name };
     if (this.#protocol.leaders) return false;
-    // Without a leader, a timer that was set with a request awaits its answers. Any other is a pause.
-    if (timer.at !== this.#askedAt[node] || name === reach.face.gossip?.timer) {
+    if (!timer.isDeadline) {
       this.#firing = null;
       return false;
     }

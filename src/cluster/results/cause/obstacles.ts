@@ -36,7 +36,7 @@ export function obstacleOn(reach: Reach, island: Nodes): Cause | null {
 }
 
 /** Returns why none of these servers has a quorum, as the one that is closest to it sees it; `null` if one has. */
-function lackOf(reach: Reach, servers: Nodes): Cause | null {
+export function lackOf(reach: Reach, servers: Nodes): Cause | null {
   if (servers.some((node) => reach.hasQuorum(node))) return null;
   const uncut = servers.filter((node) => reach.hasQuorum(node, reach.answering(node, true)));
   if (uncut.length > 0) return allLost(uncut);
@@ -100,7 +100,8 @@ function untold(reach: Reach, proposers: Nodes): Cause | null {
 /** Servers that still hear a leader elect no other, although their answers do not reach it. */
 function unheardLeader(reach: Reach, island: Nodes): Cause | null {
   const leader = reach.leaders().find((node) => island.includes(node) && reach.responds(node));
-  if (leader === undefined || reach.face.isOpaque || reach.hasQuorum(leader, reach.answering(leader, true))) return null;
+  if (leader === undefined || reach.face.isOpaque || reach.hasQuorum(leader, reach.answering(leader, true)))
+    return null;
   const hears = (node: NodeId): boolean => reach.responds(node) && reach.hasVote(node) && reach.sends(leader, node);
   if (!reach.hasQuorum(leader, hears)) return null;
   const from = reach.servers.find((node) => hears(node) && !reach.sends(node, leader, true));

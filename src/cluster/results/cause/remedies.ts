@@ -21,17 +21,22 @@ const HEAL: Remedy = { action: 'heal', node: null };
 /** Returns the remedies that end the cause together; none if only waiting helps, or nothing does. */
 export function remediesOf(cause: Cause, world: World): Remedy[] {
   const isDown = (node: NodeId): boolean => world.nodes.get(node)?.up === false;
-  const each = (action: Remedy['action'], nodes: readonly NodeId[]): Remedy[] => nodes.map((node) => ({ action, node }));
+  const each = (action: Remedy['action'], nodes: readonly NodeId[]): Remedy[] =>
+    nodes.map((node) => ({ action, node }));
   switch (cause.kind) {
     case 'no-quorum': {
       const { nodes, members, needed, down, cutOff, voteless, frozen } = cause;
-      const able = (some: readonly NodeId[]) => some.filter((node) => world.nodes.has(node) && !voteless.includes(node));
+      const able = (some: readonly NodeId[]) =>
+        some.filter((node) => world.nodes.has(node) && !voteless.includes(node));
       const missing = (needed ?? members.length) - nodes.length;
       const healed = able(cutOff).filter((node) => !down.includes(node) && !frozen.includes(node));
       const near = able(down).filter((node) => !cutOff.includes(node));
       if (healed.length >= missing) return [HEAL];
-      if (near.length >= missing || cutOff.length === 0) return each('restart', near.slice(0, missing));
-      return [HEAL, ...each('restart', able(down).slice(0, missing - healed.length))];
+      if (near.length >= missing) return each('restart', near.slice(0, missing));
+      const far = able(down).slice(0, missing - healed.length);
+      // Frozen servers resume by themselves. Those without a vote need a quorum to get it back.
+      if (healed.length + far.length + frozen.length < missing && needed !== null) return [];
+      return [...(cutOff.length > 0 ? [HEAL] : []), ...each('restart', far)];
     }
     case 'no-learner':
       return cause.learners.every(isDown) ? each('restart', cause.learners.slice(0, 1)) : [HEAL];
@@ -78,5 +83,7 @@ export function mendingOfDisk({ nodes }: Pick<World, 'nodes'>, node: NodeId): Co
     const { diskDelay, diskFull } = conditionsOf(settings ? { [fault.name]: settings } : {});
     return diskDelay > 0 || diskFull ? [{ type: 'fault', node, fault: fault.name, settings: defaultsOf(fault) }] : [];
   });
-  return commands.length > 0 && shown!.error !== null ? [...commands, { type: 'restart', node, disk: 'kept' }] : commands;
+  return commands.length > 0 && shown!.error !== null
+    ? [...commands, { type: 'restart', node, disk: 'kept' }]
+    : commands;
 }

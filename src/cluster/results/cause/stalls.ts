@@ -90,7 +90,9 @@ class Stall {
     const { asker, leader, since, unled, stallAfter } = this.#waiting;
     if (reach.face.isOpaque) return null;
     if (leader !== null)
-      return isClient(asker) && !reach.talks(asker, leader, true) ? unreachable(reach, asker, 'leader', [leader]) : null;
+      return isClient(asker) && !reach.talks(asker, leader, true)
+        ? unreachable(reach, asker, 'leader', [leader])
+        : null;
     const patience = reach.protocol.leaderTimeout?.(reach.world.config) ?? Infinity;
     if (this.#now - Math.max(since, unled[0]) < stallAfter + ELECTION_TIMEOUTS_MAX * patience) return null;
     const [link] = cutsAmong(reach, this.#servers);
@@ -183,10 +185,13 @@ class Stall {
     if (struckAt < askedAt) return null;
     for (const { waits, from, to } of world.transport === 'tcp' ? world.packets.values() : [])
       if (waits !== undefined && island.includes(from) && island.includes(to) && this.#reach.responds(to))
-        return { kind: 'retry', nodes: [from], after: null };
+        return { kind: 'retry', nodes: [from], after: null, server: null };
     if (face.isOpaque) return null;
     const after = protocol.leaders ? (world.config as ClientConfig).clientTimeout : this.#evidence.deadlines.get(asker);
     const isDue = after !== undefined && this.#now - struckAt <= 2 * after + stallAfter;
-    return isDue ? { kind: 'retry', nodes: [asker], after } : null;
+    const to = this.#evidence.strayedTo[asker]!;
+    const isGone = to > 0 && !(this.#reach.responds(to) && this.#reach.talks(asker, to));
+    const server = isClient(asker) && isGone && this.#evidence.strayedAt[asker]! >= askedAt ? to : null;
+    return isDue ? { kind: 'retry', nodes: [asker], after, server } : null;
   }
 }

@@ -7,6 +7,7 @@ import type { NodeInspection, RunPlace, Run } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { LeaderlessGap, Measured } from './measured.ts';
+import type { IslandCause } from '#cluster/results/cause/cause.ts';
 import type { Period } from '#cluster/results/period.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
 
@@ -36,6 +37,8 @@ export interface ComparisonStatus {
   readonly measured: readonly Measured[];
   /** Each cluster's leaderless periods up to `end`; empty for a protocol without leaders. */
   readonly gaps: readonly (readonly LeaderlessGap[])[];
+  /** Each cluster's diagnosis at the displayed time. */
+  readonly causes: readonly (readonly IslandCause[])[];
   /** The most recent faults up to `end`, oldest first. */
   readonly faults: readonly ComparedFault[];
   readonly undo: ComparisonEdit | null;

@@ -174,8 +174,8 @@ export interface ClaimFields {
   waited: { packet: number; since: number; cause: string };
   /** A partition separates each of these nodes from each node of `from`. */
   cutOff: { nodes: Nodes; from: Nodes };
-  /** These nodes are proposers, and no learner that runs and is not frozen can send to any of them. */
-  untold: { nodes: Nodes };
+  /** The diagnosis names this kind of cause, and these nodes, as seen `from` a node or else 0. A quorum lacks the `absent`. */
+  stalled: { kind: string; nodes: Nodes; from: NodeId; absent: Nodes };
   /** The number of islands with a running server. */
   split: { count: number };
   /** All directions that are cut, apart from the partition. */

@@ -196,8 +196,6 @@ export interface FaceHeadline {
   readonly why: Statement;
   /** Whether this headline replaces the generic one that says that no side of a partition can decide. */
   readonly urgent?: boolean;
-  /** Whether `what` stays true long enough to be read while the run plays. */
-  readonly isLasting?: boolean;
 }
 
 /** A packet about an undecided slot. `forgotten`: it arrived, but its receiver has crashed since. */

@@ -149,8 +149,6 @@ export function preempt(state: ServerState, by: Ballot, out: Out): void {
   if (by.round > state.highestRoundSeen) state.highestRoundSeen = by.round;
   if (state.term === null || compareBallots(by, state.term.ballot) <= 0) return;
   note(sentencesOf(state).overtaken(state.term.ballot, by), out);
-  state.overtaken = state.overtakenAt === state.applied ? state.overtaken + 1 : 1;
-  state.overtakenAt = state.applied;
   stepDown(state, out);
 }
 

@@ -148,9 +148,6 @@ export interface ServerState extends ServerByHand {
   round: number;
   /** The highest round seen in any ballot. */
   highestRoundSeen: number;
-  /** Number of preemptions by higher ballots since slot `overtakenAt` was applied. For display only. */
-  overtaken: number;
-  overtakenAt: number;
 
   /** The acceptor's highest promised ballot, and its votes by slot. Both are durable. */
   promised: Ballot;
@@ -208,8 +205,6 @@ export function initServer(setup: NodeSetup<MultiPaxosConfig>): ServerState {
     preVoteRound: null,
     round: 0,
     highestRoundSeen: 0,
-    overtaken: 0,
-    overtakenAt: 0,
     promised: NO_BALLOT,
     votes: createPaged(),
     leaseHolder: null,

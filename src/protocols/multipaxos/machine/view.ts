@@ -45,7 +45,6 @@ function replicaOf(state: ServerState): PaxosReplica {
   return {
     memberStatus: memberStatusOf(state),
     promised: isBallot(state.promised) ? state.promised : null,
-    overtaken: state.overtakenAt === state.applied ? state.overtaken : 0,
     ...(state.term !== null && state.mode === 'candidate' && { candidacy: candidacyOf(state, state.term) }),
     leader: state.leader?.node ?? null,
     leaderRank: state.leader,

@@ -43,8 +43,6 @@ export const words: FieldClasses = {
     'covered',
     // Used only for display, snapshots, retransmission and reads.
     'highest',
-    'overtaken',
-    'overtakenAt',
     'appliedBallot',
     'proposed',
     'recent',

@@ -10,10 +10,7 @@ import {
   type Phase,
   type QuorumSystem,
 } from '#protocols/kit/votes/quorum.ts';
-import type { PaxosReplica, PaxosSlot } from '../view.ts';
-
-/** Proposers are duelling once each has been preempted this many times in one slot. */
-const DUEL_FROM = 2;
+import type { PaxosReplica } from '../view.ts';
 
 export function islandOf(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus {
   const { config, voters: all } = cluster;
@@ -59,9 +56,7 @@ export function islandOf(cluster: FaceCluster, nodes: readonly NodeId[]): Island
       phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`,
     ),
     leaderless,
-    ...(isAble(able)
-      ? ableVerdict(cluster, able, proposers, leaderless)
-      : unableVerdict(able, missing, frozen(), isLossy)),
+    ...(isAble(able) ? ableVerdict(able, leaderless) : unableVerdict(able, missing, frozen(), isLossy)),
   };
 }
 
@@ -134,16 +129,10 @@ function follows(server: FaceServer, leader: FaceServer): boolean {
   return own == null || (its != null && compareBallots(own, its) <= 0);
 }
 
-type Verdict = Pick<IslandStatus, 'verdict' | 'obstacle' | 'isStalled'>;
+type Verdict = Pick<IslandStatus, 'verdict' | 'obstacle'>;
 
-function ableVerdict(
-  cluster: FaceCluster,
-  { phase1, leader }: Abilities,
-  proposers: readonly FaceServer[],
-  leaderless: boolean,
-): Verdict {
+function ableVerdict({ phase1, leader }: Abilities, leaderless: boolean): Verdict {
   if (!phase1) return { verdict: `can choose while ${nameOf(leader!)} leads` };
-  if (isDuel(cluster, proposers)) return { verdict: 'proposers keep overtaking each other', isStalled: true };
   return { verdict: leaderless ? 'can elect a leader' : 'can choose' };
 }
 
@@ -164,20 +153,4 @@ function unableVerdict(
   if (!phase1) return lacking('phase 2 only');
   if (!proposer) return lacking('no proposer');
   return withoutLoss() ? because('100 % loss') : lacking('cuts leave no quorum');
-}
-
-function isDuel({ isChosen }: FaceCluster, proposers: readonly FaceServer[]): boolean {
-  const tries = new Map<number, number>();
-  const isSecond = (slot: number, overtaken = 0): boolean => {
-    if (overtaken < DUEL_FROM) return false;
-    const count = (tries.get(slot) ?? 0) + 1;
-    tries.set(slot, count);
-    return count > 1;
-  };
-  return proposers.some(({ view }) => {
-    if (view?.replica !== undefined) return isSecond(0, (view.replica as PaxosReplica).overtaken);
-    return ((view?.slots ?? []) as readonly PaxosSlot[]).some(
-      ({ slot, proposing }) => !isChosen(slot) && isSecond(slot, proposing?.overtaken),
-    );
-  });
 }

@@ -10,15 +10,12 @@ import type { Chance } from '#protocols/kit/face/chance.ts';
 import { phrase, say } from '#protocols/kit/face/claim.ts';
 import { barredBy, nodesWithStatus, numberText, outOf, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
-import type { PaxosReplica, PaxosSlot, Proposing } from '../view.ts';
+import type { PaxosSlot, Proposing } from '../view.ts';
 import { bidOf, tallyOf, votesCast } from './attempts.ts';
 import { words } from './words.ts';
 
 /** The longest value, in characters, that a proposer's caption repeats. A longer one would overlap the next node. */
 const REPEATED_MAX = 7;
-
-/** Proposers are duelling once each has been preempted this many times. */
-const DUEL_FROM = 2;
 
 const PROSPECTS = ['beaten', 'short', 'open'];
 
@@ -114,9 +111,6 @@ export function instancePhase(cluster: FaceCluster, slot: number): PhaseInProgre
 
 export function instanceHeadline(cluster: FaceCluster, slot: number): FaceHeadline | null {
   const attempts = attemptsOf(cluster, slot);
-  const duellists = attempts.filter(({ proposing }) => (proposing.overtaken ?? 0) >= DUEL_FROM);
-  const duel = duelOf(cluster, duellists);
-  if (duel !== null) return duel;
   return attempts[0] === undefined ? frozenLine(cluster, slot) : attemptLine(cluster, slot, attempts[0]);
 }
 
@@ -130,27 +124,6 @@ function frozenLine({ servers }: FaceCluster, slot: number): FaceHeadline | null
       };
   }
   return null;
-}
-
-export function logDuel(cluster: FaceCluster): FaceHeadline | null {
-  const duellists = cluster.servers.filter(
-    ({ responsive, view }) => responsive && ((view?.replica as PaxosReplica | undefined)?.overtaken ?? 0) >= DUEL_FROM,
-  );
-  return duelOf(cluster, duellists);
-}
-
-/** Proposers overtake each other only at an acceptor that hears them all. Of several duels, the largest is told. */
-function duelOf(cluster: FaceCluster, duellists: readonly { readonly node: NodeId }[]): FaceHeadline | null {
-  const all = duellists.map(({ node }) => node).sort((a, b) => a - b);
-  const [nodes = []] = cluster.voters
-    .map((voter) => all.filter((node) => cluster.isSameIsland(node, voter) && cluster.reaches(node, voter)))
-    .sort((a, b) => b.length - a.length);
-  if (nodes.length < 2) return null;
-  return {
-    what: say`${nodesWithStatus({ nodes, status: 'campaigning' }, shortList)} keep overtaking each other.`,
-    isLasting: true,
-    why: say`Each new ballot preempts the previous one before it gets enough votes.`,
-  };
 }
 
 const ofInstance = (slot: number): string => (slot > 1 ? ` of instance ${slot}` : '');

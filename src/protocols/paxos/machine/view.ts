@@ -95,7 +95,6 @@ function slotView(state: PaxosState, instance: number): PaxosSlot {
           promises: proposal.promises.slice(),
           accepts: votersAt(state, instance, proposal.ballot),
           ...(isBallot(proposal.reportedBallot) && { reported: proposal.reportedBallot }),
-          overtaken: proposal.preemptions,
         }
       : null,
     chosen: known ? { value: known.value, ballot: known.ballot } : null,

@@ -39,7 +39,7 @@ export function say(turn: PuppetTurn, label: BallotLabel): void {
     countVote(turn, label);
   } else if (is !== 'nack' && how !== 'saved' && chosen === null) {
     const wanted = paxos.open.find((open) => open.slot === slot)?.value ?? '';
-    const fresh = { ballot: rank, wanted, promises: [], accepts: [], overtaken: proposing?.overtaken ?? 0 };
+    const fresh = { ballot: rank, wanted, promises: [], accepts: [] };
     const base: Omit<OwnProposing, 'phase' | 'value'> =
       proposing && sameRank(proposing.ballot, rank) ? proposing : fresh;
     // The views take a value other than the wanted one as forced, which only a reported vote can show.

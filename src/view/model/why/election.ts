@@ -14,7 +14,8 @@ import { isErased, lostDisks } from './erased.ts';
 import { namesOf, reasonOf, type Explanation, type Reason } from './reason.ts';
 import { responsesTo, type VoterResponse } from './stances.ts';
 import { isStuck } from './stuck.ts';
-import { shortfall, type WhyContext } from './waiting.ts';
+import { diagnosed } from './diagnosis.ts';
+import type { WhyContext } from './waiting.ts';
 
 const outcomeVerbs = { won: 'won', lost: 'did not win', crashed: 'crashed during', open: 'is trying to win' };
 
@@ -75,15 +76,16 @@ export function whyElection(known: WhyContext, campaign: Campaign, all: readonly
   const candidate = nameOf(candidacy.rank.node);
   // Omit a successful pre-vote, whose explanation would repeat that of the election.
   const stages = prelude?.candidacy.stage === 'nomination' ? [prelude, campaign] : [campaign];
-  return {
+  const explanation = {
     title:
       outcome === 'open'
         ? `Who supports ${candidate} in ${name}?`
         : `Why did ${candidate} ${outcome === 'won' ? 'win' : 'not win'} ${name}?`,
     summary: say`${campaignResult(known, campaign)}. ${goal}${outlookOf(known, campaign)}`,
     reasons: stages.flatMap((stage) => reasonsOf(known, stage, all)),
-    remedies: outcome === 'open' ? shortfall(known, [candidacy.rank]).remedies : [],
+    remedies: [],
   };
+  return outcome === 'open' ? diagnosed(known, explanation, [candidacy.rank.node]) : explanation;
 }
 
 function outlookOf({ world }: WhyContext, { candidacy: { stage, rank, slot }, outcome }: Campaign) {

@@ -1,15 +1,21 @@
 /** One sentence of an explanation. Reasons are ordered from the effect back to the root cause. */
+import type { Remedy } from '#cluster/results/cause/remedies.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { Statement } from '#protocols/kit/face/claim.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { Flight, DiagramLog, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { capital } from '#util/format.ts';
+import type { Causes } from '../stall.ts';
+
+export type { Remedy };
 
 export interface WhyContext {
   readonly trace: DiagramLog;
   readonly world: World;
   readonly protocol: AnyProtocol;
+  /** @default no cause is told, and no remedy offered */
+  readonly causes?: Causes;
 }
 
 export interface Reason extends Statement {
@@ -20,12 +26,6 @@ export interface Reason extends Statement {
   readonly node: NodeId | null;
   readonly steps: readonly DiagramStep[];
   readonly flights: readonly Flight[];
-}
-
-/** A fix to offer the user: the ID of a registered action, and its target node. */
-export interface Remedy {
-  readonly action: string;
-  readonly node: NodeId | null;
 }
 
 export interface Explanation {

@@ -13,18 +13,9 @@ import { canStill, finishingOn } from '../finishing.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderObstacle } from '../islands.ts';
 import { leaderOf, successorOf, termOf } from '../leader.ts';
-import { reasonOf, type Explanation, type Reason, type Remedy } from './reason.ts';
-import { uniqueRemedies } from './remedies.ts';
-import {
-  clientsWait,
-  flightFate,
-  isSent,
-  obstacleOf,
-  shortfall,
-  repliesTo,
-  isAwaited,
-  type WhyContext,
-} from './waiting.ts';
+import { reasonOf, type Explanation, type Reason } from './reason.ts';
+import { diagnosed } from './diagnosis.ts';
+import { clientsWait, flightFate, isSent, obstacleOf, repliesTo, isAwaited, type WhyContext } from './waiting.ts';
 
 const thinksItLeads = phrase('leader', ({ rank }) => `${nameOf(rank!.node)} thinks it leads`);
 
@@ -36,25 +27,20 @@ export function isStuck(world: World): boolean {
 
 export function whyStuck(known: WhyContext): Explanation {
   const { world } = known;
-  const remedies: Remedy[] = [];
   const servers = [...world.nodes.values()].flatMap((node) =>
     isAwaited(world, node.node) && mayAsk(world, node) ? (serverWaits(known, node) ?? []) : [],
   );
-  const reasons = [...servers, ...clientsWait(known, remedies)];
-  const down = shortfall(known);
+  const reasons = [...servers, ...clientsWait(known)];
   const leader = leaderOf(world);
   const finishing = finishingOn(world, [...world.nodes.keys()]);
   const outlook = finishing?.slot ? say` ${canStill(finishing, known.protocol)}.` : '';
+  const remark = leaderObstacle(world)?.why ?? (known.causes?.length ? '' : 'Nothing is blocking it now.');
   const summary =
     leader === null
       ? say`${leads({ rank: null })}, so nothing new is ${faceIn(world).words.chosen}.`
-      : say`${successorOf(world, leader) === null ? leads({ rank: leader.rank }) : thinksItLeads({ rank: leader.rank })}. ${leaderObstacle(world)?.why ?? 'Nothing is blocking it now.'}`;
-  return {
-    title: 'What does the cluster wait for?',
-    summary: say`${summary}${outlook}${down}`,
-    reasons,
-    remedies: uniqueRemedies([...remedies, ...down.remedies]),
-  };
+      : say`${successorOf(world, leader) === null ? leads({ rank: leader.rank }) : thinksItLeads({ rank: leader.rank })}.${remark && say` ${remark}`}`;
+  const title = 'What does the cluster wait for?';
+  return diagnosed(known, { title, summary: say`${summary}${outlook}`, reasons, remedies: [] });
 }
 
 /** Whether a server may have an open request. A follower's earlier requests are obsolete. */

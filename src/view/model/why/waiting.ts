@@ -1,13 +1,13 @@
 /**
- * Explains what a node waits for: which nodes it asked, which answered, what blocks the rest, and possible remedies. It
+ * Explains what a node waits for: which nodes it asked, which answered, and what blocks the rest. It
  * reads the packets of the node's requests, so it works for every protocol.
  */
 import type { NodeWorld, World } from '#cluster/world/world.ts';
 import { connected } from '#cluster/network/topology.ts';
 import { joined, phrase, say, type ReplyState, type Statement } from '#protocols/kit/face/claim.ts';
-import { hidesVotes, type Face } from '#protocols/kit/face/face.ts';
-import { haveStatus, isBeaten } from '#protocols/kit/face/phrases.ts';
-import { isClient, nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
+import { type Face } from '#protocols/kit/face/face.ts';
+import { isBeaten } from '#protocols/kit/face/phrases.ts';
+import { nameOf, isOfPhase, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
@@ -16,13 +16,13 @@ import { clusterOf, faceIn } from '../cluster.ts';
 import { canStill, finishingOn } from '../finishing.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderOf, leadingOf, termOf } from '../leader.ts';
-import { slotOf, urgentSlot } from '../slots.ts';
+import { slotInFocus, slotOf, urgentSlot } from '../slots.ts';
+import { causeAmong } from '../stall.ts';
 import { slotWord } from '../words.ts';
-import { namesOf, reasonOf, type Explanation, type Reason, type Remedy, type WhyContext } from './reason.ts';
-import { prospectOf, uniqueRemedies, type Need } from './remedies.ts';
-import { quorumStatus, leaderObstacle } from '../islands.ts';
-import { votersOf } from '../voters.ts';
-import { isErased, lostDisks } from './erased.ts';
+import { namesOf, reasonOf, type Explanation, type Reason, type WhyContext } from './reason.ts';
+import { diagnosed } from './diagnosis.ts';
+import { enoughFor } from './enough.ts';
+import { quorumStatus } from '../islands.ts';
 
 export type { WhyContext };
 
@@ -40,8 +40,8 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
   const face = faceIn(world);
   const cluster = clusterOf(world);
   const reasons: Reason[] = [];
-  const remedies: Remedy[] = [];
-  const needs: Need[] = [];
+  const seekers: NodeId[] = [];
+  let canFinish = false;
   const rule = urgentSlot(world) === slot ? face.now(cluster, slot) : null;
   for (const shown of world.nodes.values()) {
     // The protocol's explanation concerns the leader's entry, so skip a deposed leader, which counts votes for another
@@ -59,15 +59,13 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     const states = statesOf(known, shown, slot, flights, awaited);
     const replies =
       states.size === 0 ? '' : say` ${repliesTo({ node: shown.node, seq: question?.seq ?? 0 }, slot, states)}.`;
-    const need = {
-      node: shown.node,
-      awaited,
-      answered: [...states.keys()].filter((one) => states.get(one) === 'answered'),
-    };
+    const answered = [...states.keys()].filter((one) => states.get(one) === 'answered');
     const missesSome = [...states.values()].some((state) => OUT_OF_REACH.has(state));
     const isCurrent = awaited === undefined && leadingOf(world, shown.node) !== 'deposed';
     const chance = attempt.bid && cluster.chance(attempt.bid);
-    const enough = missesSome && isCurrent && chance?.state === 'open' ? prospectOf(known, need).enough : null;
+    const enough = missesSome && isCurrent && chance?.state === 'open' ? enoughFor(known, shown.node, answered) : null;
+    canFinish ||=
+      isCurrent && chance?.state === 'open' && causeAmong(known.causes ?? [], [shown.node])?.kind === 'no-quorum';
     const verdict =
       chance?.state === 'beaten'
         ? isBeaten(chance, face)
@@ -82,7 +80,7 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
         isSent(world, flight),
       ),
     });
-    needs.push(need);
+    seekers.push(shown.node);
   }
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
   const idle = face.isOpaque
@@ -94,51 +92,25 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
   // A request that is on its way outlives its sender.
   const orphan = finishingOn(world, [...world.nodes.keys()], slot);
   const outlook =
-    orphan === undefined || needs.some(({ node }) => node === orphan.rank!.node)
-      ? ''
-      : say` ${canStill(orphan, protocol)}.`;
-  const pending = reasons.length > 0 || isInSomeLog || orphan ? say`${nothingYet({ slot }, face)}${outlook}` : idle;
+    orphan === undefined || seekers.includes(orphan.rank!.node) ? '' : say` ${canStill(orphan, protocol)}.`;
+  const isUnheard = world.chosen.has(slot) && reasons.length > 0;
+  const pending = isUnheard
+    ? say`A value is ${face.words.chosen} in it, but its proposers have not heard that.`
+    : reasons.length > 0 || isInSomeLog || orphan
+      ? say`${nothingYet({ slot }, face)}${outlook}`
+      : idle;
   const summary = rule === null ? pending : say`${rule.what} ${rule.why}`;
-  if (reasons.length === 0) reasons.push(...clientsWait(known, remedies));
-  const down = shortfall(known, needs);
-  return { title, summary: say`${summary}${down}`, reasons, remedies: uniqueRemedies([...remedies, ...down.remedies]) };
+  if (reasons.length === 0) reasons.push(...clientsWait(known));
+  const explanation = { title, summary: say`${summary}`, reasons, remedies: [] };
+  // Answers that were given earlier still count, so this slot does not wait for the quorum that later ones lack.
+  return canFinish ? explanation : diagnosed(known, explanation, seekers);
 }
 
-/**
- * Returns sentences to append about servers that are down or have lost their vote, and the remedies. Both are empty if
- * a quorum can be reached anyway.
- * @param needs the nodes that seek a quorum; if there are none, the leader or else any voter may
- */
-export function shortfall(known: WhyContext, needs: readonly Need[] = []): Statement & Pick<Explanation, 'remedies'> {
-  const { trace, world } = known;
-  const leader = leaderOf(world);
-  const servers = [...world.nodes.keys()].filter((node) => !isClient(node));
-  const anyone = votersOf(world)
-    .filter((node) => world.nodes.has(node))
-    .map((node) => ({ node }));
-  const usual = world.votes === null ? [{ node: servers[0]!, awaited: servers }] : leader ? [leader] : anyone;
-  const prospects = (needs.length > 0 ? needs : usual).map((need) => prospectOf(known, need));
-  // One quorum decides for all. Without quorums, each node waits for itself.
-  const isMet = prospects[world.votes === null ? 'every' : 'some'](({ enough }) => enough !== null);
-  if (isMet || hidesVotes(faceIn(world))) return { ...say``, remedies: [] };
-  const down = [...world.nodes.values()]
-    .filter(({ node, up }) => !up && !isClient(node) && isAwaited(world, node))
-    .map(({ node }) => node);
-  const erased = votersOf(world).filter((node) => isErased(trace, world, node, world.seq));
-  return {
-    ...joined([
-      down.length === 0 ? '' : say` ${haveStatus({ nodes: down, status: 'down' }, namesOf)}.`,
-      erased.length === 0 ? '' : say` ${lostDisks({ nodes: erased, before: world.seq })}.`,
-    ]),
-    remedies: uniqueRemedies(prospects.flatMap(({ remedies }) => remedies)),
-  };
+export function clientsWait(known: WhyContext): Reason[] {
+  return [...known.world.nodes.values()].flatMap((node) => (node.up ? (clientWaits(known, node) ?? []) : []));
 }
 
-export function clientsWait(known: WhyContext, remedies: Remedy[]): Reason[] {
-  return [...known.world.nodes.values()].flatMap((node) => (node.up ? (clientWaits(known, node, remedies) ?? []) : []));
-}
-
-function clientWaits({ trace, world }: WhyContext, { node, view }: NodeWorld, remedies: Remedy[]): Reason | null {
+function clientWaits({ trace, world }: WhyContext, { node, view }: NodeWorld): Reason | null {
   const [oldest] = view?.client?.waiting ?? [];
   const last = oldest && trace.flights.findLast((flight) => flight.from === node && isSent(world, flight));
   if (oldest === undefined || last === undefined) return null;
@@ -146,7 +118,6 @@ function clientWaits({ trace, world }: WhyContext, { node, view }: NodeWorld, re
   const often = oldest.attempts > 1 ? `, and has asked ${oldest.attempts} times` : '';
   const leader = leaderOf(world)?.rank;
   const isApart = leader !== undefined && !connected(world.groups, node, leader.node);
-  if (isApart && leaderObstacle(world) === null) remedies.push({ action: 'heal', node: null });
   const apart = isApart
     ? say` ${theLeader({ rank: leader })} ${elsewhere({ nodes: [node, leader.node], since: world.seq, until: world.seq, isApart })}.`
     : '';
@@ -323,4 +294,12 @@ export function repliesTo(
     return nodes.length === 0 ? [] : replied({ node, slot, since: seq, nodes, state });
   });
   return joined(clauses, '; ');
+}
+
+/** Returns the earliest slot that a running proposer works on; without one, the slot in focus. */
+export function waitingSlot(world: World): number {
+  const { trying } = faceIn(world);
+  const views = [...world.nodes.values()].flatMap(({ up, view }) => (up ? (view?.slots ?? []) : []));
+  const slots = views.filter((view) => trying(view) !== null).map(({ slot }) => slot);
+  return slots.length > 0 ? Math.min(...slots) : slotInFocus(world, null);
 }

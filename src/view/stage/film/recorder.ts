@@ -14,6 +14,7 @@ import { isFlapping } from '../../model/links.ts';
 import { serverRows } from '../../model/server-rows.ts';
 import { currentStep, progressText, readingMs, slideOf } from '../../model/slide.ts';
 import { slotInFocus } from '../../model/slots.ts';
+import type { Causes } from '../../model/stall.ts';
 import { lightInk } from '#view/picture/svg.ts';
 import { centred, islandKey, layOut, layoutMemoryOf, roomOf, slideRoom, type StageLayout } from '../layout/layout.ts';
 import { drawRows } from '../rows/draw-rows.ts';
@@ -69,6 +70,8 @@ interface RecorderOptions {
   readonly stops: readonly number[];
   /** The notes that the player will show. Each one on a step gets time to be read. */
   readonly notes: readonly RunNote[];
+  /** The diagnosis of `world`. */
+  causes(): Causes;
 }
 
 type Tracks = Map<string, { key: SvgLayer[1] | null; readonly tracks: FilmTrack[] }>;
@@ -221,6 +224,7 @@ export class Recorder {
       picked: false,
       now,
       leaving: world.retiring,
+      causes: this.options.causes(),
       withholds: this.withholds,
     };
     const scene = (this.scene = sceneOf(world, places.layout, focus, this.scene));

@@ -8,6 +8,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
 import { clusterOf, faceIn } from '../../model/cluster.ts';
 import { activeFaults, isFrozen } from '../../model/freeze.ts';
+import type { Causes } from '../../model/stall.ts';
 import { heldBy, learnedBy } from '../../model/holdings.ts';
 import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
@@ -153,6 +154,8 @@ export interface Focus {
   readonly blurs?: boolean;
   /** A question is open, so only facts are shown (model/withheld.ts). */
   readonly withholds?: boolean;
+  /** Why islands decide nothing. @default no cause is told */
+  readonly causes?: Causes;
   /** Virtual time, µs. */
   readonly now: number;
   /** The departing servers, each with what it waits for. */

@@ -163,7 +163,10 @@ function drawCaption(
     caption.left + width / 2,
     caption.right - width / 2,
   );
-  const spans = [span(verdict, BOLD), span(count, { fill: '--text-2', dx: COUNT_GAP / 2 })];
+  const spans = [
+    span(verdict, { ...BOLD, ...(status.isStalled && { fill: '--warn' }) }),
+    span(count, { fill: '--text-2', dx: COUNT_GAP / 2 }),
+  ];
   return line(x, caption.bottom - look.lineHeight / 2, look.fontSize, CENTRED, ...spans);
 }
 

@@ -25,13 +25,14 @@ const campaign = (at: number, node: number) =>
   `at: ${at} s, type: request, node: n${node}, request: { type: campaign }`;
 
 describe('a duel', () => {
-  it('the headline names only the duellists of one island', () => {
+  it('rivals without a quorum are told as lacking it', () => {
     const run = scenario(
       'protocol: paxos, nodes: 5',
       'at: 0 s, type: partition, groups: [[n1, n2], [n3, n4], [n5]]',
       ...[1, 2, 3, 4].map((node) => propose(0.1, node, `v${node}`)),
     );
-    expect(situationOf(told(run, 60).world).text).toMatch(/^n1 and n2 keep overtaking each other\./);
+    const { world, causes } = told(run, 60);
+    expect(situationOf(world, false, false, causes).text).toMatch(/^No island can choose: 2 of 5, needs 3\./);
   });
 });
 

@@ -95,7 +95,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
 }
 
 export function checkHeadline(scene: AuditScene, slot: number, picked: boolean): void {
-  const { lead, rest, why, claims } = headlineOf(scene.world, slot, picked);
+  const { lead, rest, why, claims } = headlineOf(scene.world, slot, picked, false, false, [], scene.causes);
   checkStatement(scene, 'headline', { text: `${lead} ${rest} ${why}`, claims });
   const phase = scene.protocol.leaders ? null : scene.face.phaseNow?.(clusterOf(scene.world), slot);
   for (const claim of phase ? claims : [])
@@ -106,7 +106,7 @@ export function checkHeadline(scene: AuditScene, slot: number, picked: boolean):
 export function checkSituation(scene: AuditScene): void {
   checkStatement(scene, 'situation', phaseProgress(scene.world));
   for (const isMoving of [false, true]) {
-    const situation = situationOf(scene.world, scene.header.mutant !== undefined, isMoving);
+    const situation = situationOf(scene.world, scene.header.mutant !== undefined, isMoving, scene.causes);
     checkStatement(scene, 'situation', situation);
     scene.recordClaim(
       'situation: fits',

@@ -1,5 +1,5 @@
 /** Checks that *Why?* offers remedies exactly when they are needed and would do, and that it leaves out no follower. */
-import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Explanation, Remedy } from '#view/model/why/reason.ts';
 import { configurationsOf, quorumTests } from './islands.ts';
 import { nodesOf } from './ledger.ts';
@@ -20,7 +20,11 @@ function reachedAfter(scene: AuditScene, from: NodeId, remedies: readonly Remedy
 }
 
 /** @param seekers the servers of which one must reach a quorum */
-export function checkRemedies(scene: AuditScene, { reasons, remedies }: Explanation, seekers: readonly NodeId[]): void {
+export function checkRemedies(
+  scene: AuditScene,
+  { summary, reasons, remedies }: Explanation,
+  seekers: readonly NodeId[],
+): void {
   const { ledger, cluster } = scene;
   if (seekers.length === 0 || !scene.isSound || ledger.servers.size < cluster.scheduler.servers.length) return;
   const claims = reasons.flatMap((reason) => reason.claims);
@@ -41,15 +45,21 @@ export function checkRemedies(scene: AuditScene, { reasons, remedies }: Explanat
   const about = { remedies, reasons: reasons.map(({ text }) => text) };
   const helps = (before: boolean[], after: boolean[]): boolean =>
     (scene.protocol.votes === undefined || !before.includes(true)) && after.some((can, i) => can && !before[i]);
+  const causes = summary.claims.filter(({ type }) => type === 'stalled');
   if (remedies.length > 0) {
-    const joinsClient = claims.some((one) => one.type === 'separated' && isClient(one.nodes[0]));
-    const isForClient = joinsClient && remedies.every(({ action }) => action === 'heal');
-    return scene.recordClaim(
-      'why: remedy',
-      isForClient || helps(proceed([], 'every'), proceed(remedies, 'some')),
-      about,
-    );
+    // The law *Cause* tries the other remedies in real futures.
+    const restores = ({ kind, from, absent }): boolean =>
+      kind !== 'no-quorum' ||
+      scene.protocol.votes === undefined ||
+      absent.some(
+        (node) => ledger.servers.get(node)?.up && !ledger.responsiveServers().some((one) => one.node === node),
+      ) ||
+      [...ledger.servers.keys()].some((node) => scene.losesAll(from, node) || scene.losesAll(node, from)) ||
+      quorumTests(scene, from).some((suffice) => suffice(reachedAfter(scene, from, remedies)));
+    return scene.recordClaim('why: remedy', causes.length > 0 && causes.every(restores), { ...about, summary });
   }
+  // Only the first cause is told. If waiting ends it, it has no remedy.
+  if (causes.length > 0 && causes.every(({ kind }) => kind !== 'no-quorum')) return;
   const all = [
     { action: 'heal', node: null },
     ...[...ledger.servers.keys()].map((node) => ({ action: 'restart', node })),

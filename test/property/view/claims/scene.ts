@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
+import { ServiceLog } from '#cluster/results/service-log.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { applyEvent, applyView, createWorld, type World } from '#cluster/world/world.ts';
 import { logRow, type LogRow } from '#view/text/log.ts';
@@ -25,6 +26,7 @@ export class AuditScene {
   readonly world: World;
   readonly trace: DiagramLog;
   readonly ledger: Ledger;
+  readonly service: ServiceLog;
   readonly checked = new Set<string>();
   readonly refuted = new Map<string, string>();
   readonly #decoded = new WeakMap<object, Record<string, unknown>>();
@@ -36,8 +38,13 @@ export class AuditScene {
     this.face = faceOf(this.protocol);
     this.cluster = new InlineCluster(header, { programs });
     this.world = createWorld(header);
+    this.service = new ServiceLog(this.world);
     this.trace = new DiagramLog(this.protocol, this.face);
     this.ledger = new Ledger(header, this.protocol.membership);
+  }
+
+  get causes() {
+    return this.service.causes.diagnosis.islands;
   }
 
   /** Whether memory should match the disk: false for mutants and faulty disks. */
@@ -63,7 +70,7 @@ export class AuditScene {
     for (const event of readEvents(log.since(this.#mark)!)) {
       const row = logRow(world, event);
       this.trace.take(event, row.packet);
-      applyEvent(world, event);
+      this.service.take(event, world, applyEvent(world, event));
       this.ledger.take(event);
       onEvent?.(event, row);
     }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual as equal } from 'node:util';
 import type { Claim, ClaimFields, ClaimType, Statement } from '#protocols/kit/face/claim.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { compareRanks, sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
+import { isTrueCause } from './causes.ts';
 import { isTrueIsland, quorumTests } from './islands.ts';
 import { canFinish, isTrueChance, staysBlocked } from './futures.ts';
 import { holdersIn, nodesOf } from './ledger.ts';
@@ -29,6 +30,7 @@ export function checkStatement(
 
 function kindOf(claim: Claim): string {
   if (claim.type === 'status') return claim.status;
+  if (claim.type === 'stalled') return claim.kind;
   if (claim.type === 'chance') return `chance ${claim.state}`;
   if (claim.type === 'campaign') return `campaign ${claim.outcome}`;
   if (claim.type === 'stance') return `voter ${claim.rule ?? claim.state}`;
@@ -42,6 +44,7 @@ function kindOf(claim: Claim): string {
 
 function serversIn(claim: Claim): NodeId[] {
   if (claim.type === 'cutOff') return [...claim.nodes, ...claim.from];
+  if (claim.type === 'stalled') return [...claim.nodes, claim.from, ...claim.absent];
   if (claim.type === 'cuts' || claim.type === 'links') return claim.links.flatMap(({ from, to }) => [from, to]);
   const {
     node = 0,
@@ -324,17 +327,7 @@ const truth: { [Type in ClaimType]: (claim: ClaimFields[Type], scene: AuditScene
   },
   cutOff: ({ nodes, from }, scene) =>
     from.length > 0 && nodes.every((node) => from.every((other) => !scene.shareIsland(node, other))),
-  untold({ nodes }, scene) {
-    const { face, header, ledger, world } = scene;
-    const has = (role: string, node: NodeId): boolean =>
-      face.rolesAt(world.config, header.nodes.indexOf(node)).includes(role);
-    const isCut = (from: NodeId, to: NodeId): boolean =>
-      ledger.isCut(from, to) || (world.transport === 'tcp' && ledger.isCut(to, from)) || scene.losesAll(from, to);
-    const learners = nodesOf(ledger.responsiveServers()).filter((node) => has('learner', node));
-    return nodes.every(
-      (to) => has('proposer', to) && learners.every((from) => !scene.shareIsland(from, to) || isCut(from, to)),
-    );
-  },
+  stalled: isTrueCause,
   split: ({ count }, { cluster, ledger }) =>
     count ===
     cluster.scheduler.router.groups.filter((group) => group.some((one) => ledger.servers.get(one)?.up)).length,

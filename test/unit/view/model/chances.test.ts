@@ -58,7 +58,7 @@ it('an island without a quorum can finish what earlier answers have begun', () =
     "Ballot 1.1 can still win. The servers are split in three. n1 is down.
     Ballot 1.1 can still win. Answers already given still count. For anything new, the largest island has 2 of 5 acceptors, 3 needed: one more would do.
     can still finish ballot 1.1 | cannot choose | cannot choose
-    Nothing is chosen in it yet. Ballot 1.1 can still win. n1 is down."
+    Nothing is chosen in it yet. Ballot 1.1 can still win. n2 reaches 2 of 5 acceptors, and needs 3. n1 is down. n4 and n5 are cut off."
   `);
   expect(after('paxos, promises outlive their quorum')).toMatchInlineSnapshot(`
     "Phase 1. Ballot 1.1 can still win. The servers are split in two.

@@ -52,7 +52,9 @@ it('a deposed leader only thinks it leads after its successor crashes, and a for
   );
   expect(situationOf(run.world).text).toMatch(/^n1 thinks it leads term 1\. No island can commit\./);
   const { summary, reasons } = whyStuck(run);
-  expect(summary.text).toBe('n1 thinks it leads. It has not heard that n3 has led since, in term 2. n3 is down.');
+  expect(summary.text).toBe(
+    'n1 reaches 2 of 5 members, and needs 3. n3 is down. n4 and n5 are cut off. n1 thinks it leads. It has not heard that n3 has led since, in term 2.',
+  );
   expect(reasons.flatMap(({ text }) => /^n\d asks[^.]*/.exec(text) ?? [])).toEqual(['n5 asks for a vote in term 4']);
 });
 

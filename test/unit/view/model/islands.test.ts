@@ -7,8 +7,7 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { clusterOf } from '#view/model/cluster.ts';
 import { countTexts, dropText, islandStatus, islandText } from '#view/model/islands.ts';
-import type { PaxosReplica, PaxosSlot } from '#protocols/paxos-family/view.ts';
-import type { RaftReplica, RaftSlot } from '#protocols/raft/machine/view.ts';
+import type { PaxosReplica } from '#protocols/paxos-family/view.ts';
 import { neighbour } from '#renderer/stage/layout/neighbour.ts';
 
 function worldOf(nodes: number, config: unknown = {}, down: readonly NodeId[] = [], protocol = 'paxos'): World {
@@ -149,33 +148,6 @@ describe('an island whose nodes do not answer', () => {
       );
     },
   );
-
-  it("an island's status reports duelling proposers", () => {
-    const world = worldOf(3);
-    const trying = (node: NodeId, overtaken: number) => {
-      const proposing = {
-        ballot: { round: 9, node },
-        phase: 'prepare' as const,
-        wanted: 'x',
-        value: null,
-        promises: [],
-        accepts: [],
-        overtaken,
-      };
-      world.nodes.get(node)!.view = {
-        roles: ['proposer', 'acceptor'],
-        leading: false,
-        status: '',
-        slots: [{ slot: 1, promised: null, accepted: null, proposing, chosen: null } as PaxosSlot],
-      };
-    };
-    trying(1, 3);
-    trying(2, 0);
-    expect(verdict(world, [1, 2, 3])).toBe('3 of 3 acceptors · can choose');
-    trying(2, 2);
-    expect(verdict(world, [1, 2, 3])).toBe('3 of 3 acceptors · proposers keep overtaking each other');
-    expect(verdict(world, [1, 3])).toBe('2 of 3 acceptors · can choose');
-  });
 });
 
 describe('an island of a replicated log', () => {
@@ -210,21 +182,6 @@ describe('an island of a replicated log', () => {
     expect(islandStatus(world, [1, 2]).able).toBe(false);
   });
 
-  it('the headline of a replicated log reports servers that keep overtaking each other', () => {
-    const world = worldOf(3, {}, [], 'multipaxos');
-    const tried = (node: NodeId, overtaken: number) => {
-      const view = shown(node === 1, 3);
-      world.nodes.get(node)!.view = { ...view, replica: { ...view.replica, overtaken } as PaxosReplica };
-    };
-    tried(1, 2);
-    tried(2, 1);
-    expect(faceOf({ name: 'multipaxos' }).now(clusterOf(world), 1)!.what.text).not.toContain('overtaking');
-    tried(2, 2);
-    expect(faceOf({ name: 'multipaxos' }).now(clusterOf(world), 1)!.what.text).toBe(
-      'n1 and n2 keep overtaking each other.',
-    );
-  });
-
   it("an island's status counts only voting members", () => {
     const world = worldOf(5);
     world.members = { slot: 1, members: [1, 2, 3], before: world.founders };
@@ -233,49 +190,6 @@ describe('an island of a replicated log', () => {
     expect(verdict(world, [1, 2, 4, 5])).toBe('2 of 3 acceptors · can choose');
     world.nodes.get(2)!.view = shown(false, 1, 'rebuilding');
     expect(verdict(world, [1, 2, 4, 5])).toBe('1 of 3 acceptors · cannot choose');
-  });
-});
-
-describe('an island of Raft', () => {
-  const shown = (term: number, entries: readonly number[], highest = entries.length): NodeView => ({
-    roles: ['follower'],
-    leading: false,
-    status: '',
-    slots: entries.map(
-      (round, i) =>
-        ({
-          slot: i + 1,
-          entry: { rank: { round, node: 1 }, value: '' },
-          overwritten: null,
-          copies: null,
-          chosen: null,
-        }) as RaftSlot,
-    ),
-    replica: {
-      memberStatus: 'member',
-      term,
-      vote: null,
-      mode: 'follower',
-      votes: [],
-      preVotes: false,
-      goal: 2,
-      leader: null,
-      highest,
-      applied: highest,
-    } as unknown as RaftReplica,
-  });
-
-  it("a Raft island's status reports terms that pass without a leader", () => {
-    const world = worldOf(3, {}, [], 'raft');
-    const said = (...views: NodeView[]) => {
-      views.forEach((view, i) => (world.nodes.get(i + 1)!.view = view));
-      return islandStatus(world, [1, 2, 3]).verdict;
-    };
-    expect(said(shown(2, []), shown(2, []), shown(1, []))).toBe('can elect a leader');
-    expect(said(shown(3, []), shown(2, []), shown(1, []))).toBe('no leader in 3 terms');
-    expect(said(shown(6, [1, 4]), shown(5, [1]), shown(5, []))).toBe('can elect a leader');
-    expect(said(shown(7, [1, 4]), shown(5, [1]), shown(5, []))).toBe('no leader in 3 terms');
-    expect(said(shown(7, [], 9), shown(7, [], 9), shown(7, [], 9))).toBe('can elect a leader');
   });
 });
 

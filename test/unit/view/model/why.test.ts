@@ -108,15 +108,14 @@ describe('the explanation of a stuck log', () => {
       const run = traced({ protocol, nodes: 5, seed: 5, until: 20 * SECOND, commands: parted });
       const explanation = whyStuck(run);
       expect(isStuck(run.world)).toBe(true);
-      expect(explanation.summary.text).toMatch(/^Nobody leads/);
+      expect(explanation.summary.text).toMatch(
+        /^n1 reaches 2 of 5 members, and needs 3\. n5 is down\. n3 and n4 are cut off\. Nobody leads/,
+      );
       expect(texts(explanation)[0]).toMatch(
         /^n1 (asks|votes for) .*\. n2 has (not )?answered( yet)?; n3 and n4 are cut off from it; n5 is down\.$/,
       );
       expect(texts(explanation).at(-1)).toMatch(/^c2 waits for an answer: get x5, and has asked \d times\.$/);
-      expect(explanation.remedies).toEqual([
-        { action: 'heal', node: null },
-        { action: 'restart', node: 5 },
-      ]);
+      expect(explanation.remedies).toEqual([{ action: 'heal', node: null }]);
     },
   );
 
@@ -195,10 +194,7 @@ describe('the explanation of a pending slot or a lost packet', () => {
   it('the Why explanation names the nodes that cannot answer and suggests remedies', () => {
     const explanation = whyWaiting(traced({ seed: 2, until: 6 * SECOND, commands }), 1);
     expect(texts(explanation)).toEqual(['n1 has 1 of 3 promises. n3, n4 and n5 are cut off from it; n2 is down.']);
-    expect(explanation.remedies).toEqual([
-      { action: 'restart', node: 2 },
-      { action: 'heal', node: null },
-    ]);
+    expect(explanation.remedies).toEqual([{ action: 'heal', node: null }]);
   });
 
   it('the Why explanation distinguishes packet loss from a cut', () => {
@@ -216,7 +212,7 @@ describe('the explanation of a pending slot or a lost packet', () => {
     );
     expect([texts(explanation), explanation.remedies]).toEqual([
       ['n1 has 1 of 2 promises. n2 and n3 cannot be reached: every packet is lost.'],
-      [],
+      [{ action: 'end-loss', node: null }],
     ]);
   });
 

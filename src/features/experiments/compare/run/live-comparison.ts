@@ -400,6 +400,7 @@ export class LiveComparison {
         playback,
         measured,
         gaps,
+        causes: shown.clusters.map(({ measures }) => measures.service.causes.diagnosis.islands),
         faults: this.faults(),
         undo,
         redo,

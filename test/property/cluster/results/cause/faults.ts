@@ -1,5 +1,6 @@
 /** Seeded runs with the faults that the diagnosis names, and what each fault may be diagnosed as. */
 import type { Command } from '#cluster/commands/commands.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { defaultNetwork } from '#cluster/network/settings.ts';
 import { AccountCursor } from '#cluster/results/account-cursor.ts';
@@ -20,6 +21,7 @@ export const PROTOCOLS = ['paxos', 'multipaxos', 'raft', 'zab', 'twophase'] as c
 export class Watched {
   readonly cluster: InlineCluster;
   readonly world;
+  readonly events: RunEvent[] = [];
   readonly log: ServiceLog;
   readonly #cursor: AccountCursor;
   #mark;
@@ -34,7 +36,10 @@ export class Watched {
   run(us: number): this {
     this.cluster.runUntil(this.cluster.now + us);
     const { log } = this.cluster.scheduler;
-    for (const event of eventsOf(log, this.#mark)) this.log.take(event, this.world, applyEvent(this.world, event));
+    for (const event of eventsOf(log, this.#mark)) {
+      this.events.push(event);
+      this.log.take(event, this.world, applyEvent(this.world, event));
+    }
     this.#mark = log.mark();
     return this;
   }
@@ -77,7 +82,10 @@ interface Fault {
 }
 
 function shuffled(nodes: readonly NodeId[], random: Random): NodeId[] {
-  return nodes.map((node) => [nextFloat(random), node]).sort(([a], [b]) => a - b).map(([, node]) => node);
+  return nodes
+    .map((node) => [nextFloat(random), node])
+    .sort(([a], [b]) => a - b)
+    .map(([, node]) => node);
 }
 const headerOf = (run: Watched): RunHeader => run.cluster.scheduler.header;
 const running = (run: Watched) => headerOf(run).nodes.filter((node) => run.world.nodes.get(node).up);
@@ -92,7 +100,11 @@ const apart = (run: Watched, nodes): Command[] => [
 const ABSENCE: readonly CauseKind[] = ['no-quorum', 'no-learner', 'unreachable'];
 
 export const FAULTS: Record<string, Fault> = {
-  partition: { kinds: ABSENCE, commands: (run, random) => apart(run, [...some(run, random), ...clientsOf(headerOf(run).clients).filter(() => nextFloat(random) < 0.3)]) },
+  partition: {
+    kinds: ABSENCE,
+    commands: (run, random) =>
+      apart(run, [...some(run, random), ...clientsOf(headerOf(run).clients).filter(() => nextFloat(random) < 0.3)]),
+  },
   'leader away': { kinds: ABSENCE, commands: (run) => apart(run, [chief(run)]) },
   'last node away': { kinds: ABSENCE, commands: (run) => apart(run, actorsOf(headerOf(run)).slice(-1)) },
   crashes: { kinds: ABSENCE, commands: (run, random) => crashes(some(run, random)) },
@@ -107,12 +119,15 @@ export const FAULTS: Record<string, Fault> = {
       const [one, isIn] = [chief(run), nextFloat(random) < 0.5];
       const others = actorsOf(headerOf(run)).filter((node) => node !== one && nextFloat(random) < 0.8);
       const links = others.map((node) => (isIn ? { from: node, to: one } : { from: one, to: node }));
-      return links.length === 0 ? [] : [{ type: 'cut', links }];
+      return links.length === 0 || run.world.cuts.size > 0 ? [] : [{ type: 'cut', links }];
     },
   },
   'slow disks': {
     kinds: ['disk'],
-    commands: (run, random) => faultAt(some(run, random), 'slow-disk', { sync: nextInteger(random, 2, 10) * SECOND }),
+    commands: (run, random) =>
+      faultAt([chief(run), ...some(run, random), ...some(run, random)], 'slow-disk', {
+        sync: nextInteger(random, 2, 10) * SECOND,
+      }),
   },
   'full disks': {
     kinds: ['disk', 'no-learner'],
@@ -122,7 +137,12 @@ export const FAULTS: Record<string, Fault> = {
     kinds: ['timeout'],
     commands(_, random) {
       const min = nextInteger(random, 15, 80) * 100_000;
-      return [{ type: 'network', settings: { latency: { distribution: 'uniform', min, max: Math.round(min * (1 + nextFloat(random))) } } }];
+      return [
+        {
+          type: 'network',
+          settings: { latency: { distribution: 'uniform', min, max: Math.round(min * (1 + nextFloat(random))) } },
+        },
+      ];
     },
   },
   'slow links': {
@@ -134,7 +154,9 @@ export const FAULTS: Record<string, Fault> = {
   },
   loss: {
     kinds: ['loss'],
-    commands: (_, random) => [{ type: 'network', settings: { loss: { probability: nextInteger(random, 2, 10) / 10 } } }],
+    commands: (_, random) => [
+      { type: 'network', settings: { loss: { probability: nextInteger(random, 2, 10) / 10 } } },
+    ],
   },
   rivals: {
     kinds: ['duel'],

@@ -137,7 +137,6 @@ describe("a node's view", () => {
             value: 'red',
             promises: [1, 2],
             accepts: [1],
-            overtaken: 0,
           },
           chosen: null,
         },

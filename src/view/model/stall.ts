@@ -1,0 +1,103 @@
+/** Words the diagnosis (cluster/results/cause) for the headline and the islands' captions. */
+import { causeBrief, causeClause, FAILING_FROM } from '#cluster/results/cause/cause-text.ts';
+import type { Cause, IslandCause } from '#cluster/results/cause/cause.ts';
+import type { Period } from '#cluster/results/period.ts';
+import type { World } from '#cluster/world/world.ts';
+import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import type { IslandStatus } from '#protocols/kit/face/face.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { capital } from '#util/format.ts';
+import { plural } from '#util/plural.ts';
+import { faceIn } from './cluster.ts';
+
+export type Causes = readonly IslandCause[];
+
+/** The causes at the end of a period. */
+export function causesOf({ islands }: Period): Causes {
+  return islands.flatMap(({ nodes, clients, causeAtEnd: cause }) =>
+    cause === null ? [] : { island: [...nodes, ...clients], cause },
+  );
+}
+
+/** Returns the cause on the first island that has one of these nodes. Islands with a quorum come first. */
+export function causeAmong(causes: Causes, nodes: readonly NodeId[]): Cause | undefined {
+  return causes.find(({ island }) => island.some((node) => nodes.includes(node)))?.cause;
+}
+
+/**
+ * Returns the cause that holds up an island although it is able to decide. An election that is merely under way is no
+ * stall, and a part that single cuts have severed does not speak for the rest.
+ */
+export function stallOn(causes: Causes, nodes: readonly NodeId[]): Cause | undefined {
+  const parts = causes.filter(({ island }) => island.some((node) => nodes.includes(node)));
+  const cause = parts.find(({ island }) => 2 * island.length > nodes.length)?.cause;
+  return cause?.kind === 'no-leader' && cause.rounds < FAILING_FROM ? undefined : cause;
+}
+
+/** Whether the cause holds up only one asker, while others may be served. */
+export function isAskersOwn({ kind }: Cause): boolean {
+  return kind === 'retry' || kind === 'unreachable' || kind === 'no-quorum';
+}
+
+const stalled = phrase('stalled', (_, text: string) => text);
+
+export function causeSentence(cause: Cause, world: World): Statement {
+  const { kind, nodes } = cause;
+  const clause = causeClause(cause, protocolNamed(world.protocol));
+  const text = kind === 'unknown' ? `${nameOf(nodes[0]!)} is kept waiting, and ${clause}` : clause;
+  // A name keeps its spelling at the start of a sentence.
+  const isNamed = [...world.nodes.keys()].some((node) => text.startsWith(nameOf(node)));
+  const from = 'from' in cause ? cause.from : kind === 'retry' ? (cause.server ?? 0) : 0;
+  const absent = kind === 'no-quorum' ? [...cause.frozen, ...cause.cutOff, ...cause.adding, ...cause.removing] : [];
+  return stalled({ kind, nodes, from, absent }, `${isNamed ? text : capital(text)}.`);
+}
+
+/** Says why the cause keeps anything from being decided; empty where its sentence has said that. */
+export function causeReason(cause: Cause, world: World): Statement {
+  const { words } = faceIn(world);
+  switch (cause.kind) {
+    case 'timeout':
+      return say`The answers come too late to count.`;
+    case 'loss':
+      return cause.isTotal ? say`` : say`Each loss costs a timeout and another try.`;
+    case 'disk':
+      return say`A step counts only when it is saved.`;
+    case 'duel':
+      return say`Each new ${words.rank} preempts the previous one before it gets enough votes.`;
+    default:
+      return say``;
+  }
+}
+
+/** Returns the status of an island that is able to decide, with its stall in place of the verdict. */
+export function withStall(status: IslandStatus, cause: Cause | undefined, world: World): IslandStatus {
+  if (cause === undefined || !status.able || status.isStalled) return status;
+  return { ...status, verdict: verdictOf(cause, world), isStalled: true };
+}
+
+function verdictOf(cause: Cause, world: World): string {
+  const { words } = faceIn(world);
+  switch (cause.kind) {
+    case 'no-quorum':
+      return `${nameOf(cause.from)} reaches no quorum`;
+    case 'no-learner':
+      return `has a quorum but no ${words.learner}`;
+    case 'unreachable':
+      return causeBrief(cause, protocolNamed(world.protocol));
+    case 'disk':
+      return `stalled by ${cause.sync === null ? 'full' : 'slow'} disks`;
+    case 'timeout':
+      return 'stalled by timeouts';
+    case 'loss':
+      return 'stalled by loss';
+    case 'no-leader':
+      return `no leader in ${plural(cause.rounds, words.rank)}`;
+    case 'duel':
+      return 'stalled by a duel';
+    case 'retry':
+      return 'waits for a retry';
+    case 'unknown':
+      return 'stalled for an unknown cause';
+  }
+}

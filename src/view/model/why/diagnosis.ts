@@ -1,0 +1,77 @@
+/** Opens an explanation with the diagnosis, and offers its remedies. */
+import { causeDetails } from '#cluster/results/cause/cause-text.ts';
+import type { Cause } from '#cluster/results/cause/cause.ts';
+import { lackOf } from '#cluster/results/cause/obstacles.ts';
+import { Reach } from '#cluster/results/cause/reach.ts';
+import { remediesOf } from '#cluster/results/cause/remedies.ts';
+import { joined, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { haveStatus } from '#protocols/kit/face/phrases.ts';
+import type { NodeId } from '#protocols/kit/protocol.ts';
+import { leaderOf } from '../leader.ts';
+import { causeReason, causeSentence, stallOn } from '../stall.ts';
+import { votersOf } from '../voters.ts';
+import { lostDisks } from './erased.ts';
+import { namesOf, type Explanation, type WhyContext } from './reason.ts';
+
+/**
+ * Returns the explanation with the causes that hold up the seekers or, without any, the waiting clients.
+ * @param seekers the servers of which one must get on; if there are none, the leader or else any voter
+ */
+export function diagnosed(known: WhyContext, explanation: Explanation, seekers: readonly NodeId[] = []): Explanation {
+  const { world, causes = [] } = known;
+  const leader = leaderOf(world)?.node;
+  const servers = seekers.length > 0 ? seekers : leader === undefined ? votersOf(world) : [leader];
+  const all = servers.map((node) => stallOn(causes, islandOf(known, node)));
+  // One quorum decides for all. Without quorums, each node waits for itself.
+  const own = world.votes !== null && all.includes(undefined) ? [] : all.filter((one) => one !== undefined);
+  const cause = own.length > 0 ? closest(own) : ownLack(known, servers);
+  const waiting = [...world.nodes.values()].filter(({ view }) => seekers.length === 0 && view?.client?.waiting.length);
+  const told = cause
+    ? [cause]
+    : [...new Set(waiting.flatMap(({ node }) => stallOn(causes, islandOf(known, node)) ?? []))];
+  if (told.length === 0) return explanation;
+  const remedies = told.flatMap((cause) => remediesOf(cause, world));
+  const sentences = told.flatMap((cause) => sentencesOf(known, cause));
+  // What earlier answers can still decide does not wait for the cause to end.
+  const canFinish = explanation.summary.claims.some(({ type }) => type === 'finishing');
+  return {
+    ...explanation,
+    summary: joined(canFinish ? [explanation.summary, ...sentences] : [...sentences, explanation.summary], ' '),
+    remedies: [...new Map(remedies.map((one) => [`${one.action} ${one.node}`, one])).values()],
+  };
+}
+
+/** Single cuts can leave a quorum to the island, and none to the very server that is asked about. */
+function ownLack({ world, causes }: WhyContext, servers: readonly NodeId[]): Cause | null {
+  const down = [...world.nodes.values()].flatMap(({ node, up }) => (up ? [] : node));
+  const running = servers.filter((node) => world.nodes.get(node)?.up);
+  if (causes === undefined || world.votes === null || running.length === 0) return null;
+  return lackOf(new Reach(world, down, new Map()), running);
+}
+
+function islandOf({ causes = [] }: WhyContext, node: NodeId): readonly NodeId[] {
+  return causes.find(({ island }) => island.includes(node))?.island ?? [node];
+}
+
+/** The cause of whoever is closest to a quorum. */
+function closest(causes: readonly Cause[]): Cause {
+  const strength = ({ kind, nodes }: Cause): number => (kind === 'no-quorum' ? nodes.length : Infinity);
+  return causes.reduce((best, one) => (strength(one) > strength(best) ? one : best));
+}
+
+function sentencesOf({ world }: WhyContext, cause: Cause): Statement[] {
+  const opening = [causeSentence(cause, world), causeReason(cause, world)].filter(({ text }) => text !== '');
+  if (cause.kind !== 'no-quorum') return opening;
+  const down = cause.down.filter((node) => world.nodes.has(node));
+  return [
+    ...opening,
+    ...(down.length > 0 ? [say`${haveStatus({ nodes: down, status: 'down' }, namesOf)}.`] : []),
+    ...(cause.voteless.length > 0 ? [say`${lostDisks({ nodes: cause.voteless, before: world.seq })}.`] : []),
+    ...causeDetails({
+      ...cause,
+      down: [],
+      voteless: [],
+      cutOff: cause.cutOff.filter((one) => !down.includes(one)),
+    }).map((clause) => ({ ...opening[0]!, text: `${clause}.` })),
+  ];
+}

@@ -1,0 +1,46 @@
+/** Checks what the diagnosis names against the ledger. The law *Cause* tests its remedies. */
+import type { ClaimFields } from '#protocols/kit/face/claim.ts';
+import { isClient } from '#protocols/kit/protocol.ts';
+import { quorumTests } from './islands.ts';
+import { nodesOf } from './ledger.ts';
+import type { AuditScene } from './scene.ts';
+
+export function isTrueCause({ kind, nodes, from }: ClaimFields['stalled'], scene: AuditScene): boolean {
+  const { ledger, face, header, world } = scene;
+  const responsive = nodesOf(ledger.responsiveServers());
+  const sends = (a: number, b: number): boolean =>
+    a === b || (scene.shareIsland(a, b) && !ledger.isCut(a, b) && !(world.transport === 'tcp' && ledger.isCut(b, a)));
+  const did = (node: number, type: string): number =>
+    ledger.events.filter((event) => event.type === type && event.node === node).length;
+  switch (kind) {
+    case 'no-quorum': {
+      const isThere = nodes.every((node) => responsive.includes(node) && sends(from, node) && sends(node, from));
+      if (scene.protocol.votes == null || !scene.isSound) return isThere;
+      return isThere && quorumTests(scene, from).some((suffice) => !suffice(nodes));
+    }
+    case 'no-learner': {
+      const learners = responsive.filter((node) =>
+        face.rolesAt(world.config, header.nodes.indexOf(node)).includes('learner'),
+      );
+      const isDeaf = (node: number): boolean => responsive.some((voter) => !sends(voter, node));
+      return nodes.every((to) => learners.every((learner) => !sends(learner, to) || isDeaf(learner)));
+    }
+    case 'unreachable':
+      return nodes.every((node) => !responsive.includes(node) || !sends(from, node) || !sends(node, from));
+    case 'disk':
+      return nodes.every((node) => ledger.events.some((one) => one.node === node && one.fault?.endsWith('disk')));
+    case 'timeout':
+      return nodes.every((node) => did(node, 'timer') > 0);
+    case 'loss':
+      return (
+        ledger.events.some(({ type }) => type === 'lost' || type === 'waiting') ||
+        nodes.every((node) => header.nodes.some((other) => scene.losesAll(node, other) || scene.losesAll(other, node)))
+      );
+    case 'no-leader':
+      return nodes.every((node) => did(node, 'send') > 0);
+    case 'duel':
+      return nodes.length > 1 && nodes.every((node) => responsive.includes(node) && scene.shareIsland(node, nodes[0]));
+    default:
+      return nodes.every((node) => isClient(node) || responsive.includes(node) || world.transport === 'tcp');
+  }
+}

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { causeBrief } from '#cluster/results/cause/cause-text.ts';
+import { protocolNamed } from '#protocols/kits.ts';
+import { headlineOf } from '#view/model/headline.ts';
+import { situationOf } from '#view/model/situation.ts';
+import { whyStuck } from '#view/model/why/stuck.ts';
+import { waitingSlot, whyWaiting } from '#view/model/why/waiting.ts';
+import { captionStatus } from '#view/stage/captions.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
+import { replayed } from '#test/support/traced.ts';
+
+/** What each view says at the end of a scenario. */
+function said(setup: string, seconds: number, ...commands: string[]) {
+  const run = runOf(
+    `{ synod: 1, title: Test, seed: 7, ${setup}, commands: [${commands.map((one) => `{ ${one} }`)}], until: ${seconds} s }`,
+  );
+  const protocol = protocolNamed(run.header.protocol);
+  const known = { ...replayed(run.header, played(run)), protocol };
+  const { world, causes, periods } = known;
+  const why = protocol.leaders ? whyStuck(known) : whyWaiting(known, waitingSlot(world));
+  return {
+    headline: situationOf(world, false, true, causes).text,
+    picture: headlineOf(world, 1, false, true, false, [], causes).rest,
+    captions: world.groups.map((nodes) => captionStatus(world, nodes, null, false, causes).verdict),
+    rows: periods.at(-1).islands.map(({ cause }) => cause && causeBrief(cause, protocol)),
+    why: why.summary.text,
+    remedies: why.remedies.map(({ action, node }) => (node === null ? action : `${action} n${node}`)),
+  };
+}
+
+const PAXOS = 'protocol: paxos, nodes: 5';
+const propose = (node: number, value = 'tea') => `at: 2 s, type: propose, node: n${node}, value: ${value}, slot: 1`;
+const latency = (time: string, at = 1) => `at: ${at} s, type: network, settings: { latency: ${time} }`;
+const slowDisk = (node: number) => `at: 1 s, type: fault, node: n${node}, fault: slow-disk, settings: { sync: 9 s }`;
+
+describe('every view words the same cause', () => {
+  it('timers that are shorter than an answer', () => {
+    const all = said(PAXOS, 60, latency('3 s'), propose(5));
+    expect(all.headline).toMatch(/^n5 gives up after [45](\.\d+)? s, and an answer takes 6 s\.$/);
+    expect(all.picture).toBe(all.headline);
+    expect(all.why).toContain(all.headline);
+    expect(all.rows[0]).toMatch(/^timeout [45](\.\d+)? s, answer 6 s$/);
+    expect(all).toMatchObject({ captions: ['stalled by timeouts'], remedies: ['fit-timers'] });
+  });
+
+  it.each(['raft', 'zab', 'multipaxos'])('endless elections of %s on a slow network are a timeout', (protocol) => {
+    const all = said(`protocol: ${protocol}, nodes: 5`, 150, latency('8 s', 20));
+    expect(all.headline).toMatch(/^n\d gives up after [\d.]+ s, and an answer takes (16|40) s\./);
+    expect(all).toMatchObject({ captions: ['stalled by timeouts'], remedies: ['fit-timers'] });
+  });
+
+  it('transactions that abort before their votes can arrive', () => {
+    const all = said('protocol: twophase, nodes: 3, client: { enabled: true }', 40, latency('3 s'));
+    expect(all.headline).toBe('n1 gives up after 2 s, and an answer takes 6 s.');
+    expect(all.rows).toEqual(['timeout 2 s, answer 6 s']);
+  });
+
+  it('a duel without a quorum is a missing quorum', () => {
+    const split = 'at: 1 s, type: partition, groups: [[n1, n4], [n2, n3]]';
+    const all = said('protocol: paxos, nodes: 4', 30, split, propose(1), propose(4, 'red'));
+    expect(all.headline).toBe('No island can choose: 2 of 4, needs 3. The servers are split in two.');
+    expect(all.why).toMatch(/^n1 reaches 2 of 4 acceptors, and needs 3\. n2 and n3 are cut off\./);
+    expect(all).toMatchObject({ rows: ['2 of 4, needs 3', '2 of 4, needs 3'], remedies: ['heal'] });
+  });
+
+  it('a duel with a quorum', () => {
+    const rival = 'at: 2.5 s, type: propose, node: n5, value: red, slot: 1';
+    const all = said(`${PAXOS}, config: { backoff: false }`, 20, latency('500 ms'), propose(1), rival);
+    expect(all).toMatchObject({
+      headline: 'n1 and n5 keep overtaking each other.',
+      captions: ['stalled by a duel'],
+      rows: ['duel of n1 and n5'],
+      remedies: ['back-off'],
+    });
+  });
+
+  it('a learner that is cut off', () => {
+    const roles = 'config: { roles: [[acceptor], [acceptor], [acceptor], [proposer], [learner]] }';
+    const all = said(
+      `${PAXOS}, ${roles}`,
+      30,
+      'at: 1 s, type: partition, groups: [[n1, n2, n3, n4], [n5]]',
+      propose(4),
+    );
+    expect(all.headline).toBe('No learner can tell n4 what is chosen. Tea is chosen. n5 is cut off.');
+    expect(all.why).toBe(
+      'No learner can tell n4 what is chosen. A value is chosen in it, but its proposers have not heard that.',
+    );
+    expect(all.captions[0]).toBe('has a quorum but no learner');
+    expect(all).toMatchObject({ rows: ['no learner', '0 of 3, needs 2'], remedies: ['heal'] });
+  });
+
+  it('only as many restarts as a quorum needs', () => {
+    const crashes = [1, 2, 3, 4].map((node) => `at: 1 s, type: crash, node: n${node}`);
+    const all = said(PAXOS, 10, ...crashes, propose(5));
+    expect(all.why).toMatch(/^1 of the 5 acceptors runs, and 3 are needed\. n1, n2, n3 and n4 are down\./);
+    expect(all.remedies).toEqual(['restart n1', 'restart n2']);
+  });
+
+  it('slow disks that a quorum needs, and none that it can do without', () => {
+    expect(said(PAXOS, 30, ...[1, 2, 3].map(slowDisk), propose(5))).toMatchObject({
+      headline: 'The disks of n1, n2 and n3 take up to 9 s to sync.',
+      captions: ['stalled by slow disks'],
+      remedies: ['mend-disk n1', 'mend-disk n2', 'mend-disk n3'],
+    });
+    expect(said(PAXOS, 30, ...[1, 2].map(slowDisk), propose(5)).rows).toEqual([null]);
+  });
+
+  it('loss', () => {
+    const all = said(PAXOS, 30, 'at: 1 s, type: network, settings: { loss: 0.8 }', propose(5));
+    expect(all.headline).toMatch(/^\d+ of \d+ messages were lost\.$/);
+    expect(all).toMatchObject({ captions: ['stalled by loss'], remedies: ['end-loss'] });
+  });
+
+  it('a client that is cut off from every server', () => {
+    const all = said('protocol: raft, nodes: 3', 40, 'at: 20 s, type: partition, groups: [[n1, n2, n3, c1], [c2]]');
+    expect(all.rows).toEqual([null, 'no server']);
+    expect(all.why).toMatch(/^c2 can reach no server\./);
+  });
+
+  it('a healthy run has no cause, and can choose', () => {
+    expect(said(PAXOS, 30, propose(5))).toMatchObject({ captions: ['can choose'], rows: [null], remedies: [] });
+  });
+});
