@@ -193,7 +193,7 @@
     seek(run.from + (Number(range.value) * (run.until - run.from)) / 1000);
   });
   document.addEventListener('keydown', (event) => {
-    if (event.key !== ' ' || event.target.closest('button, select')) return;
+    if (event.key !== ' ' || event.target.closest('button, select, summary')) return;
     event.preventDefault();
     setPlaying(!playing);
   });
