@@ -27,7 +27,11 @@ test("the tutorial's steps for an experiment, a value, rival values, a crash, pa
   person,
 }) => {
   const { app, page } = person;
-  await person.begin({ seed: 7, client: { demo: true, steady: true } });
+  await person.begin({
+    seed: 7,
+    config: { adaptiveTimeout: true },
+    client: { demo: true, steady: true, everyIsland: true },
+  });
   await app.advance(5);
   const results = page.getByRole('group', { name: 'Results' }).getByRole('row');
   await tutorialStep('**Drag n5 into the water.**', async () => {
