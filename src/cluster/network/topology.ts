@@ -106,19 +106,11 @@ export function cutLinks(before: Groups, after: Groups): [NodeId, NodeId][] {
   return links;
 }
 
-export function healedLinks(before: Groups, after: Groups): [NodeId, NodeId][] {
-  return cutLinks(after, before);
-}
-
 export function sameGroups(a: Groups, b: Groups): boolean {
   return (
     a.length === b.length &&
     a.every((group, i) => group.length === b[i]!.length && group.every((n, j) => n === b[i]![j]))
   );
-}
-
-export function serverCountOf(group: readonly NodeId[]): number {
-  return group.filter((node) => !isClient(node)).length;
 }
 
 /** Returns all groups except the largest. On a tie, the first counts as the largest. */

@@ -6,7 +6,6 @@ import {
   connected,
   cutLinks,
   groupOf,
-  healedLinks,
   isolate,
   join,
   normalise,
@@ -108,15 +107,14 @@ describe('moving nodes', () => {
     );
   });
 
-  it('moving nodes cuts and heals exactly the links that cutLinks and healedLinks predict', () => {
+  it('moving nodes cuts and heals exactly the links that cutLinks predicts', () => {
     fc.assert(
       fc.property(moving, ({ one: { groups, nodes }, moved, host }) => {
         const after = join(groups, moved, host);
         const cut = pairs(nodes).filter(([a, b]) => connected(groups, a, b) && !connected(after, a, b));
         const healed = pairs(nodes).filter(([a, b]) => !connected(groups, a, b) && connected(after, a, b));
         expect(cutLinks(groups, after)).toEqual(cut);
-        expect(healedLinks(groups, after)).toEqual(healed);
-        expect(healedLinks(after, groups)).toEqual(cut);
+        expect(cutLinks(after, groups)).toEqual(healed);
         expect(cutLinks(groups, groups)).toEqual([]);
       }),
     );
