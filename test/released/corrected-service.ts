@@ -56,10 +56,10 @@ export const CORRECTED_SERVICE: Readonly<Record<string, object>> = {
 };
 
 /**
- * The bounds of median times that rows of released periods got wrong, by run: from the released µs to the right ones.
+ * The bounds of median times that rows of released periods got wrong, in µs, by run and index of the row.
  * 1.3 gave the longest wait, which the median need never reach.
  */
 export const CORRECTED_BOUNDS: Readonly<Record<string, Readonly<Record<number, number>>>> = {
-  'engine-10/links': { 9000000: 5518435 },
-  'release/window-bridge': { 11094494: 6505980 },
+  'engine-10/links': { 2: 5518435 },
+  'release/window-bridge': { 2: 6505980 },
 };

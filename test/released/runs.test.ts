@@ -33,7 +33,7 @@ interface Summary {
   readonly at: number;
   readonly exact: boolean;
   readonly service?: object;
-  readonly periods?: { islands: { latency: { median: { us: number; open: boolean } } | null }[] }[];
+  readonly periods?: { islands: { latency: { median: { us: number } } }[] }[];
   readonly chosen: { acceptedBy: number[] }[];
 }
 
@@ -82,8 +82,8 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   correctVoters(name, saved.chosen);
   const key = `${basename(folder)}/${name}`;
   if (saved.service) Object.assign(saved.service, CORRECTED_SERVICE[key]);
-  for (const { latency } of saved.periods?.flatMap(({ islands }) => islands) ?? [])
-    if (latency?.median.open) latency.median.us = CORRECTED_BOUNDS[key]?.[latency.median.us] ?? latency.median.us;
+  for (const [row, us] of Object.entries(CORRECTED_BOUNDS[key] ?? {}))
+    saved.periods!.flatMap(({ islands }) => islands)[Number(row)]!.latency.median.us = us;
   expect({ errors, ...summary }, `${name}: ${REPLAY_ADVICE}`).toMatchObject({
     errors: '',
     digest,

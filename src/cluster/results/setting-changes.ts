@@ -59,7 +59,7 @@ export function newValuesText(old: Settings, event: RunEvent): string {
 /** Lists the latency, the loss and every other fault that is set, for a reader who lacks the earlier settings. */
 export function settingTexts(settings: NetworkSettings): string[] {
   // No setting has these values, so the latency and the loss are listed even at their defaults.
-  const unset = { [latency.name]: { distribution: '' }, [loss.name]: { probability: -1 } };
+  const unset: NetworkSettings = { [latency.name]: { distribution: '' }, [loss.name]: { probability: -1 } };
   return faultChanges(unset, settings).map(({ text }) => text);
 }
 
