@@ -36,6 +36,7 @@ interface SetTimer {
 /** The index at which the packets between servers are counted. */
 const BETWEEN_SERVERS = 0;
 const ACTORS = 32;
+const SAME_SIZE = 1.5;
 
 export class Evidence {
   /** Of timers that were long enough, and of those that were not. */
@@ -153,10 +154,11 @@ export class Evidence {
     const before = (old?: Expiries): number => old?.at ?? -1;
     if (after >= slow) return void this.expiries.set(node, { at, before: before(this.expiries.get(node)) });
     const [old, usual] = [this.hasty.get(node), answerAt(0.5)];
-    // The longest wait so far is told, so that the figure does not flicker.
-    const longest = old && old.cause.after < slow ? Math.max(after, old.cause.after) : after;
-    const isTail = longest >= usual;
-    const cause = { kind: 'timeout', nodes: [node], after: longest, answer: isTail ? slow : usual, isTail } as const;
+    // Timers are drawn at random. The figure stays while they are of its size, so that it can be read.
+    const last = old?.cause.after ?? Infinity;
+    const told = last < slow && Math.max(after / last, last / after) < SAME_SIZE ? last : after;
+    const isTail = told >= usual;
+    const cause = { kind: 'timeout', nodes: [node], after: told, answer: isTail ? slow : usual, isTail } as const;
     this.hasty.set(node, { at, before: before(old), cause });
   }
 
