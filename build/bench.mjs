@@ -31,7 +31,7 @@ const COLUMNS = ['bench', 'metric', 'value', 'unit', 'reference', 'ratio', 'aim'
 const RIGHT_ALIGNED = new Set(['value', 'reference', 'ratio']);
 const FORMER_NAMES = new Map([['etcd', 'reality']]);
 // These need neither Electron nor the built app.
-const STANDALONE = new Set(['exact', 'figure-16', 'fuzz', 'linearizability', 'multipaxos', 'practice', 'reality', 'slow-network']);
+const STANDALONE = new Set(['causes', 'exact', 'figure-16', 'fuzz', 'linearizability', 'multipaxos', 'practice', 'reality', 'slow-network']);
 
 // As a child: run the one bundle that is named, hand its rows to the parent.
 if (process.send && process.argv[2] === '--child') {

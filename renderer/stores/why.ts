@@ -25,7 +25,8 @@ import { campaignResult, isElectionHeadline, whyElection } from '#view/model/why
 export type WhyQuestion =
   /** `isLatest` asks about what has just happened in the slot, rather than what decided it. */
   | { readonly type: 'slot'; readonly slot: number; readonly isLatest?: boolean }
-  | { readonly type: 'waits' }
+  /** Without a leader, `slot` is the one that is held up. */
+  | { readonly type: 'waits'; readonly slot?: number }
   /** `since` is the event that started the election to explain; by default, the current election. */
   | { readonly type: 'election'; readonly slot?: number; readonly since?: number }
   | { readonly type: 'lost'; readonly flight: Flight };
@@ -72,10 +73,10 @@ export const useWhy = defineStore('why', () => {
     if (campaign.value !== undefined) return whyElection(known, campaign.value, campaigns.value);
     if (question.value.type === 'lost') return whyLost(known, question.value.flight);
     if (
-      question.value.type === 'waits' ||
+      (question.value.type === 'waits' && question.value.slot === undefined) ||
       (question.value.type === 'election' && (isStuck(world) || subject.value === 0))
     )
-      return known.protocol.leaders ? whyStuck(known) : whyWaiting(known, waitingSlot(world));
+      return whyStuck(known);
     const slot = subject.value;
     const latest =
       question.value.type === 'slot' &&
@@ -83,7 +84,8 @@ export const useWhy = defineStore('why', () => {
       (whyAdopted(known, slot) ?? whyOverwritten(known, slot));
     if (latest) return latest;
     const chosen = world.chosen.get(slot);
-    return chosen === undefined ? whyWaiting(known, slot) : whyChosen({ ...known, chosen });
+    const isUnheard = question.value.type === 'waits' && isHeldUp(world) && waitingSlot(world) === slot;
+    return chosen === undefined || isUnheard ? whyWaiting(known, slot) : whyChosen({ ...known, chosen });
   });
 
   watch(explanation, (next) => {
@@ -114,7 +116,7 @@ export const useWhy = defineStore('why', () => {
     const { world } = run;
     // If the protocol puts a particular slot in the headline, explain that slot even if the cluster is stuck.
     if (picked || world === null || urgentSlot(world) !== null) ask({ type: 'slot', slot });
-    else if (isHeldUp(world)) ask({ type: 'waits' });
+    else if (isHeldUp(world)) ask({ type: 'waits', ...(!run.protocol.leaders && { slot: waitingSlot(world) }) });
     else if (news.value !== null) ask({ type: 'slot', slot: news.value, isLatest: true });
     else if (isElectionHeadline(world, slot)) ask({ type: 'election' });
     else ask(isStuck(world) ? { type: 'waits' } : { type: 'slot', slot, isLatest: world.chosen.has(slot) });

@@ -10,6 +10,7 @@ import { programs } from './architecture/programs.ts';
 import { scheduler } from './architecture/scheduler.ts';
 import { threads } from './architecture/threads.ts';
 import { window } from './architecture/window.ts';
+import { causes } from './judging/causes.ts';
 import { safety } from './judging/safety.ts';
 import { service } from './judging/service.ts';
 import { verdicts } from './judging/verdicts.ts';
@@ -38,7 +39,7 @@ export const rules: readonly Rule[] = Object.entries({
   raft,
   zab,
   twophase,
-  judging: { ...safety, ...verdicts, ...service },
+  judging: { ...safety, ...verdicts, ...service, ...causes },
 }).flatMap(([name, table]) =>
   Object.entries(table).flatMap(([source, removals]) =>
     removals.map((removal) => ({ ...removal, source, rule: `${name}: ${removal.rule}` })),

@@ -31,7 +31,8 @@ useTrace().use();
 const explanation = computed(() => why.explanation);
 const slot = computed(() => {
   if (why.question?.type === 'slot') return why.question.slot;
-  if (why.question?.type === 'waits' || why.campaign !== undefined) return 0;
+  if (why.question?.type === 'waits') return why.question.slot ?? 0;
+  if (why.campaign !== undefined) return 0;
   return run.world === null ? 0 : slotInFocus(run.world, null);
 });
 const chosen = computed(() => run.world?.chosen.get(slot.value));
@@ -75,6 +76,16 @@ async function copy(): Promise<void> {
     <div v-if="explanation !== null" class="body">
       <h2>{{ explanation.title }}</h2>
       <p class="summary muted-text"><NodeText :text="explanation.summary.text" /></p>
+      <div v-if="explanation.remedies.length > 0" class="remedies flex-wrap gap-2">
+        <ActionButton
+          v-for="{ action, node } in explanation.remedies"
+          :key="`${action} ${node}`"
+          :name="action"
+          :node="node"
+        >
+          <template v-if="node !== null" #default>{{ actions.bind(action, node).title }} {{ nameOf(node) }}</template>
+        </ActionButton>
+      </div>
       <component :is="part" v-for="(part, i) in featureParts('aboveReasons')" :key="i" />
       <ol v-if="explanation.reasons.length > 0" class="reasons">
         <li v-for="(reason, i) in explanation.reasons" :key="i">
@@ -96,16 +107,6 @@ async function copy(): Promise<void> {
       <button v-if="isMissing" type="button" class="button" @click="timeline.seek(chosen!.seq + 1)">
         Go to this moment
       </button>
-      <div v-if="explanation.remedies.length > 0" class="remedies flex-wrap gap-2">
-        <ActionButton
-          v-for="{ action, node } in explanation.remedies"
-          :key="`${action} ${node}`"
-          :name="action"
-          :node="node"
-        >
-          <template v-if="node !== null" #default>{{ actions.bind(action, node).title }} {{ nameOf(node) }}</template>
-        </ActionButton>
-      </div>
       <template v-if="chosen?.conflict === null">
         <component :is="part" v-for="(part, i) in featureParts('belowChoice')" :key="i" :chosen="chosen" />
       </template>
@@ -188,6 +189,6 @@ time {
 }
 
 .remedies {
-  margin-top: var(--space-3);
+  margin-bottom: var(--space-3);
 }
 </style>

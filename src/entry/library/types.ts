@@ -205,7 +205,7 @@ interface IslandResult {
   readonly longestWait: number | null;
   /**
    * What held for most of that wait, if it was a stall; otherwise why the island cannot decide. Its `kind`, such as
-   * `no-quorum` or `timeout`, decides which figures it has.
+   * `no-quorum` or `timeout`, decides which figures it has. docs/reference/results.md lists them.
    */
   readonly cause: {
     readonly kind: string;

@@ -106,7 +106,7 @@ export function stillHolds({ sentences }: Situation, { truths }: Situation): boo
 /** Returns the sentences of a moment's full account that the situation does not already say. */
 export function detailOf({ lead, rest, why }: HeadlineText, { text }: Situation): string[] {
   const isSaid = (sentence: string): boolean =>
-    [sentence, sentence.replace(/\.$/, ', although')].some((one) => text.includes(one)) ||
+    ['.', ', although', ':'].some((end) => text.includes(sentence.replace(/\.$/, end))) ||
     nodeCalled(/^(\S+) leads\b/.exec(sentence)?.[1] ?? '') !== null;
   const told = [lead, rest].filter((part) => !isSaid(part));
   const reasons = why
@@ -221,9 +221,7 @@ function wordingsOf(
       const cause = isHeldUp ? stalled : null;
       const told = cause === null && lack === undefined ? [beginning.phase, ...faults] : [...faults, beginning.phase];
       // That there is no leader goes without saying where elections fail.
-      const facts = [news, cause, isHeldUp && leader === null && face.logRows ? null : first, ...told].filter(
-        (one) => one !== null,
-      );
+      const facts = [news, cause, stall?.kind === 'no-leader' ? null : first, ...told].filter((one) => one !== null);
       const remark = remarkOn(facts);
       if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);
       return { facts, remark };

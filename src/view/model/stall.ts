@@ -45,7 +45,9 @@ const stalled = phrase('stalled', (_, text: string) => text);
 export function causeSentence(cause: Cause, world: World): Statement {
   const { kind, nodes } = cause;
   const clause = causeClause(cause, protocolNamed(world.protocol));
-  const text = kind === 'unknown' ? `${nameOf(nodes[0]!)} is kept waiting, and ${clause}` : clause;
+  // These clauses do not say whom they concern.
+  const isBare = kind === 'unknown' || (kind === 'loss' && !cause.isTotal && nodes.length === 1);
+  const text = isBare ? `${nameOf(nodes[0]!)} waits: ${clause}` : clause;
   // A name keeps its spelling at the start of a sentence.
   const isNamed = [...world.nodes.keys()].some((node) => text.startsWith(nameOf(node)));
   const from = 'from' in cause ? cause.from : kind === 'retry' ? (cause.server ?? 0) : 0;

@@ -3,6 +3,7 @@
  * reads the packets of the node's requests, so it works for every protocol.
  */
 import type { NodeWorld, World } from '#cluster/world/world.ts';
+import { slotAskedIn } from '#cluster/world/user-request.ts';
 import { connected } from '#cluster/network/topology.ts';
 import { joined, phrase, say, type ReplyState, type Statement } from '#protocols/kit/face/claim.ts';
 import { type Face } from '#protocols/kit/face/face.ts';
@@ -301,5 +302,7 @@ export function waitingSlot(world: World): number {
   const { trying } = faceIn(world);
   const views = [...world.nodes.values()].flatMap(({ up, view }) => (up ? (view?.slots ?? []) : []));
   const slots = views.filter((view) => trying(view) !== null).map(({ slot }) => slot);
+  // A node's view does not show a request whose first save still waits for its disk.
+  for (const { body } of world.requests.values()) slots.push(...[slotAskedIn(world, JSON.parse(body)) ?? []].flat());
   return slots.length > 0 ? Math.min(...slots) : slotInFocus(world, null);
 }

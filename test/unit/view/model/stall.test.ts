@@ -108,7 +108,7 @@ describe('every view words the same cause', () => {
 
   it('loss', () => {
     const all = said(PAXOS, 30, 'at: 1 s, type: network, settings: { loss: 0.8 }', propose(5));
-    expect(all.headline).toMatch(/^\d+ of \d+ messages were lost\.$/);
+    expect(all.headline).toMatch(/^n5 waits: \d+ of \d+ messages were lost\.$/);
     expect(all).toMatchObject({ captions: ['stalled by loss'], remedies: ['end-loss'] });
   });
 

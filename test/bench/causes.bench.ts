@@ -1,0 +1,89 @@
+/** Measures what the diagnosis adds to a run of a sweep, and how its cost grows with the run's length and its acts. */
+import { readEvents } from '#cluster/events/event-log.ts';
+import { InlineCluster } from '#cluster/inline/inline.ts';
+import { CauseWatch } from '#cluster/results/cause/cause-watch.ts';
+import { Measures } from '#features/experiments/compare/measures.ts';
+import { runOf } from '../support/scenarios.ts';
+import { median, type BenchRow } from './row.ts';
+
+const SECOND = 1_000_000;
+const REPEATS = 7;
+const { take, hear } = CauseWatch.prototype;
+
+/** A run that is split and healed every `every` seconds, at a loss of 10 %. */
+function headerOf(protocol: string, seconds: number, every: number) {
+  const commands = Array.from({ length: Math.floor(seconds / every) }, (_, i) => ({
+    at: `${(i + 0.5) * every} s`,
+    type: 'partition',
+    groups:
+      i % 2 === 0
+        ? [
+            [1, 2],
+            [3, 4, 5],
+          ]
+        : [[1, 2, 3, 4, 5]],
+  }));
+  const load = protocol === 'paxos' ? { client: { enabled: true } } : {};
+  return runOf(
+    JSON.stringify({ synod: 1, title: 'Bench', protocol, seed: 1, network: { loss: 0.1 }, ...load, commands }),
+  ).header;
+}
+
+/** The CPU time of playing and measuring a run, ms. */
+function cpuMs(protocol: string, seconds: number, every: number, isDiagnosed: boolean): number {
+  const header = headerOf(protocol, seconds, every);
+  Object.assign(CauseWatch.prototype, isDiagnosed ? { take, hear } : { take() {}, hear() {} });
+  const begin = process.cpuUsage();
+  const cluster = new InlineCluster(header);
+  const measures = new Measures(header);
+  const { log } = cluster.scheduler;
+  for (let mark = { chunk: 0, offset: 0, seq: 0, at: 0 }; cluster.now < seconds * SECOND; mark = log.mark()) {
+    cluster.runUntil(cluster.now + 100 * SECOND);
+    for (const event of readEvents(log.since(mark)!)) measures.take(event);
+  }
+  measures.periods(cluster.now);
+  const { user, system } = process.cpuUsage(begin);
+  Object.assign(CauseWatch.prototype, { take, hear });
+  return (user + system) / 1000;
+}
+
+/** Measures two things in turn, and returns their medians. */
+function inTurn(one: () => number, other: () => number): [number, number] {
+  const pairs = Array.from({ length: REPEATS }, () => [one(), other()]);
+  return [median(pairs.map(([first]) => first)), median(pairs.map(([, second]) => second))];
+}
+
+function rowOf(metric: string, [value, reference]: [number, number], referenceName: string, aim: string): BenchRow {
+  return {
+    bench: 'causes',
+    metric,
+    value,
+    unit: 'ms of CPU',
+    reference,
+    referenceName,
+    isBaseline: true,
+    ratio: value / reference,
+    aim,
+  };
+}
+
+async function run(): Promise<BenchRow[]> {
+  return ['paxos', 'raft'].flatMap((protocol) => {
+    const played =
+      (seconds: number, every: number, isDiagnosed = true) =>
+      () =>
+        cpuMs(protocol, seconds, every, isDiagnosed);
+    return [
+      rowOf(
+        `${protocol}, 3,000 s`,
+        inTurn(played(3000, 100), played(3000, 100, false)),
+        'Without the diagnosis',
+        '<= 1.05',
+      ),
+      rowOf(`${protocol}, ten times the length`, inTurn(played(10_000, 5000), played(1000, 500)), 'A tenth', '<= 12'),
+      rowOf(`${protocol}, ten times the acts`, inTurn(played(5000, 5), played(500, 5)), 'A tenth', '<= 12'),
+    ];
+  });
+}
+
+export default { name: 'causes', run };
