@@ -303,6 +303,6 @@ export function waitingSlot(world: World): number {
   const views = [...world.nodes.values()].flatMap(({ up, view }) => (up ? (view?.slots ?? []) : []));
   const slots = views.filter((view) => trying(view) !== null).map(({ slot }) => slot);
   // A node's view does not show a request whose first save still waits for its disk.
-  for (const { body } of world.requests.values()) slots.push(...[slotAskedIn(world, JSON.parse(body)) ?? []].flat());
+  slots.push(...[...world.requests.values()].flatMap(({ body }) => slotAskedIn(world, JSON.parse(body)) ?? []));
   return slots.length > 0 ? Math.min(...slots) : slotInFocus(world, null);
 }
