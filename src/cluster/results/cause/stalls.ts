@@ -13,6 +13,8 @@ const HEALTHY_MIN_US = 1000;
 const DUEL_FROM = 2;
 /** An election that takes this many of the leader's timeouts is not merely under way. */
 const ELECTION_TIMEOUTS_MAX = 5;
+/** The share of lost messages from which loss explains an election that does not end. */
+const HEAVY_LOSS = 0.1;
 
 /** A request that waits or, with `asker` 0, an island that would keep one waiting. */
 export interface Waiting {
@@ -52,7 +54,8 @@ export function stallCause(reach: Reach, evidence: Evidence, waiting: Waiting, n
   const stall = new Stall(reach, evidence, waiting, now, hasStalled);
   if (!hasStalled && !isLeaderless) return reach.protocol.leaders ? null : stall.early();
   const first = stall.cut() ?? stall.disk(true) ?? stall.timeout() ?? stall.loss();
-  if (isLeaderless) return first ?? (reach.face.phases ? stall.duel(DUEL_FROM) : null) ?? stall.noLeader();
+  if (isLeaderless)
+    return first ?? (reach.face.phases ? stall.duel(DUEL_FROM) : null) ?? stall.overdue() ?? stall.noLeader();
   const found = first ?? stall.duel(1) ?? stall.retry() ?? stall.lossElsewhere() ?? stall.disk(false);
   return found ?? (now - since >= stallAfter ? { kind: 'unknown', nodes: [asker] } : null);
 }
@@ -155,6 +158,24 @@ class Stall {
     return lost === 0 ? null : { kind: 'loss', nodes, lost, sent: Math.max(sent, lost), isTotal: false };
   }
 
+  /** An election can hang without a second campaign: its votes are sent again, by the servers or by TCP. */
+  overdue(): Cause | null {
+    const { since, unled, stallAfter, traffic } = this.#waiting;
+    const { protocol, world } = this.#reach;
+    if (this.#now - Math.max(since, unled[0]) < stallAfter + 2 * (protocol.leaderTimeout?.(world.config) ?? 0))
+      return null;
+    return (traffic[1] >= HEAVY_LOSS * traffic[0] ? this.lossElsewhere() : null) ?? this.#resend();
+  }
+
+  #resend(): Cause | null {
+    const { world } = this.#reach;
+    const { island } = this.#waiting;
+    for (const { waits, from, to } of world.transport === 'tcp' ? world.packets.values() : [])
+      if (waits !== undefined && island.includes(from) && this.#reach.responds(to) && this.#reach.talks(from, to))
+        return { kind: 'retry', nodes: [from], after: null, server: null };
+    return null;
+  }
+
   noLeader(): Cause {
     const since = this.#waiting.unled[0];
     const nodes = this.#servers.filter((node) => (this.#evidence.bids.get(node)?.at ?? -1) >= Math.max(0, since));
@@ -180,13 +201,11 @@ class Stall {
   /** A request that a fault has swallowed waits for its own timer, also when the fault is over. */
   retry(): Cause | null {
     const { world, protocol, face } = this.#reach;
-    const { asker, askedAt, changedAt, stallAfter, island } = this.#waiting;
+    const { asker, askedAt, changedAt, stallAfter } = this.#waiting;
     const struckAt = Math.max(changedAt, this.#evidence.strayedAt[asker]!);
     if (struckAt < askedAt) return null;
-    for (const { waits, from, to } of world.transport === 'tcp' ? world.packets.values() : [])
-      if (waits !== undefined && island.includes(from) && island.includes(to) && this.#reach.responds(to))
-        return { kind: 'retry', nodes: [from], after: null, server: null };
-    if (face.isOpaque) return null;
+    const resend = this.#resend();
+    if (resend !== null || face.isOpaque) return resend;
     const after = protocol.leaders ? (world.config as ClientConfig).clientTimeout : this.#evidence.deadlines.get(asker);
     const isDue = after !== undefined && this.#now - struckAt <= 2 * after + stallAfter;
     const to = this.#evidence.strayedTo[asker]!;
