@@ -189,3 +189,12 @@ test.each<[string, Partial<ExploreRequest>, string]>([
   expect(() => new Exploration({ ...usual, ...change })).toThrow(ProtocolError);
   expect(() => new Exploration({ ...usual, ...change })).toThrow(text);
 });
+
+test('an adaptive timeout changes only timing, so the search finds the same states', SLOW, () => {
+  const [adaptive, fixed] = [true, false].map((adaptiveTimeout) =>
+    explored({ config: { adaptiveTimeout }, proposers: 1, rounds: 2, values: 1, crashes: 0 }),
+  );
+  expect([adaptive.complete, adaptive.counterexample]).toEqual([true, null]);
+  expect(adaptive.progress.distinct).toBeGreaterThan(100);
+  expect(adaptive.progress.distinct).toBe(fixed.progress.distinct);
+});
