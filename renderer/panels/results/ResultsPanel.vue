@@ -96,6 +96,11 @@ useFindable(() => [
   height: 100%;
 }
 
+.tools {
+  flex-wrap: wrap;
+  justify-content: flex-end;
+}
+
 p {
   padding: var(--space-2) 24px;
 }

@@ -67,9 +67,9 @@ for (const theme of sample(['light', 'dark'] as const, 1)) {
     await expect(branches(person)).toHaveCount(2);
     await expectAccessible(person, 'two branches');
     await branches(person).first().hover();
-    await branches(person)
-      .first()
+    await page
       .getByRole('button', { name: /^Compare / })
+      .first()
       .click();
     await expect(page.getByRole('dialog', { name: 'Compare branches' })).toContainText('Ends at');
     await expectAccessible(person, 'a comparison');
