@@ -261,7 +261,8 @@ describe('protocol panel', () => {
     expect(on.run.world!.config).toMatchObject({ backoff: false, nacks: true });
     for (const isOn of [true, false]) {
       switches[2]!.click();
-      await settled();
+      // Changes are sent at most ten times a second.
+      await advanceClock(100);
       expect(switches[2]!.getAttribute('aria-checked')).toBe(String(isOn));
       expect(Object.hasOwn(on.run.world!.config, 'adaptiveTimeout')).toBe(isOn);
     }
