@@ -70,8 +70,9 @@ function leadClause(row: IslandRow, telling: Telling): string {
   if (won === 0) return hasKeptLead(row) ? `${nameOf(row.claimants[0]!.node)} kept the lead` : '';
   if (won === 1) return `${nameOf(lastElected!.node)} was elected${after(telling, lastElected!.us)}`;
   if (winners.length === 1) return `${nodeList(winners)} was elected ${won} times`;
-  // Where a rule is broken, they may have led side by side.
-  const did = telling.period.violations.length > 0 ? 'won' : 'took the lead from each other in';
+  // Where a rule is broken, they may have led side by side. One that wins only once may have won too late to lead.
+  const did =
+    telling.period.violations.length > 0 || won === winners.length ? 'won' : 'took the lead from each other in';
   return `${nodeList(winners)} ${did} ${won} elections`;
 }
 

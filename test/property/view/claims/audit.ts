@@ -13,7 +13,7 @@ import { checkLogs } from './logs.ts';
 import { checkNodes } from './nodes.ts';
 import { checkCells, checkChosen } from './panels.ts';
 import { checkOverlooking, reportsInFlight } from './phases.ts';
-import { checkLags, checkLongestWaits, checkOneIsland, checkRecovery } from './recovery.ts';
+import { checkLags, checkLongestWaits, checkOneIsland, checkRecovery, checkStoryFacts } from './recovery.ts';
 import { followPeriods } from '#test/support/follow-periods.ts';
 import type { AuditedRun } from './runs.ts';
 import { AuditScene } from './scene.ts';
@@ -60,6 +60,7 @@ export function audit({ header, until, eventsMax, strideMax }: AuditedRun): Audi
     const periods = account.periods();
     checkStory(scene, story.lines(world, periods, { latest: 20 }));
     checkOneIsland(scene, periods.at(-1)!);
+    checkStoryFacts(scene, periods.at(-1)!);
     checkLags(scene, periods.at(-1)!);
     checkLongestWaits(scene, periods.at(-1)!);
     checkRecovery(scene, periods.at(-1)!);

@@ -32,6 +32,31 @@ function decisionsLacked({ ledger }: AuditScene, node: number): number {
   return [...new Set(slots)].filter((slot) => !knows(slot)).length;
 }
 
+/** Checks whom the story tells as a leader, and which waiting proposals as chosen. */
+export function checkStoryFacts(scene: AuditScene, period: Period): void {
+  const { ledger, protocol } = scene;
+  if (!scene.isSound) return;
+  const leaders = [...ledger.servers.values()].filter(({ up, leads }) => up && leads !== null);
+  for (const text of wholeStory(period, protocol, true)) {
+    const [, who] = /^n(\d+) (?:kept the lead|leads now)/.exec(text) ?? [];
+    if (who === undefined) continue;
+    const rank = leaders.find(({ node }) => node === Number(who))?.leads;
+    const isTrue = rank != null && leaders.every(({ leads }) => leads!.round <= rank.round);
+    scene.recordClaim('story: leader', isTrue, text);
+  }
+  if (protocol.leaders || !protocol.votes) return;
+  for (const fates of period.islands.flatMap(({ fates: { own, others } }) => [own, others]))
+    for (const fate of ['waiting', 'chosen'] as const)
+      for (const { node, at, value } of fates[fate]?.some ?? []) {
+        const slots = ledger.events
+          .filter((one) => one.type === 'request' && one.node === node && one.at === at)
+          .map(({ body }) => JSON.parse(body))
+          .flatMap((body) => (body.value === value ? (body.slot ?? body.instance) : []));
+        const isTrue = slots.some((slot) => (ledger.decision(slot)?.entry.value === value) === (fate === 'chosen'));
+        scene.recordClaim(`story: request ${fate}`, isTrue, { node, value, slots });
+      }
+}
+
 /** Checks by how many decisions a server is said to lag. */
 export function checkLags(scene: AuditScene, period: Period): void {
   for (const { node, count } of period.islands.flatMap(({ behind }) => behind)) {

@@ -172,7 +172,9 @@ it('a leader that late votes elect after one of a higher rank is not told as the
   );
   expect(events.filter(({ type }) => type === 'lead').map(({ node }) => node)).toEqual([2, 1]);
   const { told: first, more } = tellPeriod(periods[0], protocol, true);
-  expect([...first, ...more]).toEqual(expect.arrayContaining(['n2 leads now.', 'n1 still believes that it leads.']));
+  expect([...first, ...more]).toEqual(
+    expect.arrayContaining(['n1 and n2 won 2 elections.', 'n2 leads now.', 'n1 still believes that it leads.']),
+  );
 });
 
 it('the terminal marks a period that has more, and tells it on request', () => {
