@@ -99,7 +99,7 @@ function configChanges(declarations: Declarations, old: Values, now: Values, pat
     const text =
       declaration.type === 'custom'
         ? `new ${name}`
-        : `${lower(declaration.label ?? name.replace('.', ' '))}: ${valueText(declaration, after)}`;
+        : `${lower(declaration.actName ?? declaration.label ?? name.replace('.', ' '))}: ${valueText(declaration, after)}`;
     const isTimer = path === '' && 'unit' in declaration && declaration.unit === 'µs';
     return { name, text, before, after, ...(isTimer && Number(after) > Number(before) && { isLongerTimer: true }) };
   });
