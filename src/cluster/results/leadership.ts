@@ -6,12 +6,14 @@ import { nodeFaults } from '../network/faults/registry.ts';
 import { connected } from '../network/topology.ts';
 import { hasUnknownDisk } from '#protocols/kit/votes/log-votes.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { isQuorumMask } from '#protocols/kit/votes/quorum.ts';
+import { isQuorum, isQuorumMask } from '#protocols/kit/votes/quorum.ts';
 import type { Stalls } from './stalls.ts';
 
 export interface Leadership {
   /** The latest leader that can exchange messages with a quorum; `null` if there is none. */
   readonly leader: NodeId | null;
+  /** Set if every leader is down, frozen or out of reach, while the others could elect a new one. */
+  readonly isVacant?: boolean;
   /** When the next frozen server resumes and the result may change, µs; Infinity if none is frozen. */
   readonly until: number;
 }
@@ -36,7 +38,15 @@ export function leadershipIn(world: World, erased: ErasedServers, stalls: Stalls
       if (answers(node) && !stalls.has(node) && canReachEachOther(world, leader, node)) mask |= 1 << node;
     return isQuorumMask(reader.quorums(world.config), 2, members, mask);
   });
-  return { leader: able?.node ?? null, until };
+  if (able !== undefined) return { leader: able.node, until };
+  const leaders = world.terms.flatMap(({ node, until: ended }) => (ended === null ? node : []));
+  const reaches = (from: NodeId, among: readonly NodeId[]): boolean => {
+    const heard = among.filter((one) => answers(one) && canReachEachOther(world, from, one));
+    return answers(from) && (reader === null || isQuorum(reader.quorums(world.config), 2, members, heard));
+  };
+  const others = voters.filter((node) => !leaders.includes(node));
+  const isVacant = !leaders.some((node) => reaches(node, voters)) && others.some((node) => reaches(node, others));
+  return { leader: null, isVacant, until };
 }
 
 /** A server with an erased disk has no vote until it is admitted again. */

@@ -57,6 +57,8 @@ export type RecordBody =
   | ({ readonly type: 'repeat'; readonly node: NodeId } & Repeat)
   /** A change of the leader that can reach a quorum. */
   | { readonly type: 'leader'; readonly leader: NodeId | null }
+  /** A change of `Leadership.isVacant`. */
+  | { readonly type: 'vacancy'; readonly isVacant: boolean }
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */
   | { readonly type: 'fault'; readonly nodes: readonly NodeId[] }
   /** A `campaign` is a ballot, or a candidacy in an election. */

@@ -233,6 +233,8 @@ export class ServiceLog {
 
   private setLeadership(seq: number, at: number, leadership: Leadership): void {
     if (leadership.leader !== this.leadership.leader) this.add({ type: 'leader', seq, at, leader: leadership.leader });
+    const { isVacant = false } = leadership;
+    if (isVacant !== (this.leadership.isVacant ?? false)) this.add({ type: 'vacancy', seq, at, isVacant });
     this.leadership = leadership;
   }
 

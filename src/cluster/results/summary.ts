@@ -87,6 +87,7 @@ export class ServiceTally {
   #failover: ServiceSpan | null = null;
   /** The latest leader that could reach a quorum, and whether it has crashed or stepped down since. */
   #leader: { readonly node: NodeId; isGone: boolean } | null = null;
+  #isVacant = false;
   #memberChanges: MemberChanges | null = null;
 
   add(record: ServiceRecord): void {
@@ -95,6 +96,7 @@ export class ServiceTally {
     else if (record.type === 'campaign') this.campaigns++;
     else if (record.type === 'fault') this.#startUpEnd = Math.min(this.#startUpEnd, record.at);
     else if (record.type === 'leader') this.#addLeader(record.at, record.leader);
+    else if (record.type === 'vacancy') this.#isVacant = record.isVacant;
     else if (record.type === 'resigned') this.#addGone(record.node);
     else if (record.type === 'act') this.#addGone(record.crashed);
     else if (record.type === 'members') this.#memberChanges = record.waiting;
@@ -104,6 +106,8 @@ export class ServiceTally {
   service(now: number): Service {
     const samples = this.#latencies.count;
     const wait = spanOf(this.#waitFrom, now, true);
+    // Otherwise a cluster would look better for being slow to replace a frozen leader.
+    const isFailingOver = this.#leader !== null && (this.#leader.isGone || this.#isVacant);
     return {
       ...this.#counts,
       waiting: this.#waiting.reads.size + this.#waiting.writes.size,
@@ -113,7 +117,7 @@ export class ServiceTally {
       // If no write was ever answered, the start-up counts as the outage.
       outage:
         samples === 0 ? longer(this.#longestWait, after(0, wait)) : longer(this.#outage, after(this.#startUpEnd, wait)),
-      failover: longer(this.#failover, this.#leader?.isGone ? spanOf(this.#gapFrom, now, true) : null),
+      failover: longer(this.#failover, isFailingOver ? spanOf(this.#gapFrom, now, true) : null),
       ...(this.#memberChanges && { memberChanges: this.#memberChanges }),
     };
   }

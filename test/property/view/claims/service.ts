@@ -118,7 +118,7 @@ export class ServiceAudit {
       gaps.reduce((sum, us) => sum + us),
       times,
     );
-    // A gap is a failover if its leader did not lead through it, or another led after it.
+    // A gap is a failover if its leader did not lead through it, or another led after it, or still could.
     const failovers = this.#ends.flatMap((before, i) => {
       const next = this.#begins[i + 1];
       const hasEnded = ledger.events.some(
@@ -128,7 +128,7 @@ export class ServiceAudit {
           seq <= (next?.seq ?? Infinity) &&
           (type === 'crash' || (type === 'lead' && !on)),
       );
-      return hasEnded || (next !== undefined && next.node !== before.node) ? gaps[i + 1]! : [];
+      return hasEnded || (next === undefined ? this.#isVacant() : next.node !== before.node) ? gaps[i + 1]! : [];
     });
     if (gaps.length > 1 || failover !== null)
       scene.equal(
@@ -139,13 +139,28 @@ export class ServiceAudit {
       );
   }
 
+  #areLinked(a: NodeId, b: NodeId): boolean {
+    const scene = this.#scene;
+    const reaches = (from: NodeId, to: NodeId): boolean => !scene.ledger.isCut(from, to) && !scene.losesAll(from, to);
+    return (
+      a === b ||
+      (this.#groups.some((group) => group.includes(a) && group.includes(b)) && reaches(a, b) && reaches(b, a))
+    );
+  }
+
+  /** Whether no leader reaches a quorum, whatever the disks do, while the other servers form one. */
+  #isVacant(): boolean {
+    const { ledger } = this.#scene;
+    const others = ledger.responsiveServers().filter(({ leads }) => leads === null);
+    const heardBy = (node: NodeId) => others.filter((other) => this.#areLinked(node, other.node));
+    const voters = ledger.groupsAt(0);
+    return (
+      this.#leaderOf(voters, new Map()) === null && others.some(({ node }) => ledger.formQuorum(voters, heardBy(node)))
+    );
+  }
+
   #leaderOf(voters: DiskHolder[][], stalled = this.#stalled): NodeId | null {
     const scene = this.#scene;
-    const reaches = (from: NodeId, to: NodeId): boolean =>
-      from === to ||
-      (this.#groups.some((group) => group.includes(from) && group.includes(to)) &&
-        !scene.ledger.isCut(from, to) &&
-        !scene.losesAll(from, to));
     const up = scene.ledger.responsiveServers();
     const able = up.filter(
       ({ node, leads }) =>
@@ -153,7 +168,7 @@ export class ServiceAudit {
         stalled.get(node) !== false &&
         scene.ledger.formQuorum(
           voters,
-          up.filter((other) => !stalled.has(other.node) && reaches(node, other.node) && reaches(other.node, node)),
+          up.filter((other) => !stalled.has(other.node) && this.#areLinked(node, other.node)),
         ),
     );
     const electedAt = (node: NodeId): number =>

@@ -81,6 +81,16 @@ it('a leader does not count while its disk, or that of every follower, has stall
   expect(gapIn(events, FAULT_AT + 10 * S)?.from).toBe(stalledAt[2]);
 });
 
+it.each<[string, boolean, Faults]>([
+  ['is frozen', true, (leader) => [{ ...freeze(leader), settings: { duration: 60 * S } }]],
+  ['is cut off', true, (leader, followers) => [{ type: 'partition', groups: [[leader], [...followers, 16, 17]] }]],
+  ['has lost its followers', false, (_, followers) => followers.map((node) => ({ type: 'crash', node, point: 'now' }))],
+  ['was frozen for a moment', false, (leader) => [freeze(leader)]],
+])('a failover is under way if the leader %s: %s', (_, isUnderWay, faults) => {
+  const { failover } = serviceIn(eventsAfter(faults, 1), FAULT_AT + S);
+  expect(failover).toEqual(isUnderWay ? { from: FAULT_AT, us: S, open: true } : null);
+});
+
 it('a disk that is merely slow has not stalled', () => {
   expect(gapAfter((leader) => [slowDisk(leader, S / 100)], 10)).toBeNull();
 });
