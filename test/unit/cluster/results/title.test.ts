@@ -47,3 +47,8 @@ it('a title has the names of the servers, and the clients that moved', () => {
   );
   expect(periods[1].title).toBe('ann and c1 cut off');
 });
+
+it('zero is 0 s in a title, while the act keeps its text', () => {
+  const { periods } = periodsIn([[3, { type: 'network', settings: { latency: '0 ms' } }]], { until: '4 s' });
+  expect(periods[1]).toMatchObject({ title: 'Latency 0 s', act: 'Latency 0 µs' });
+});
