@@ -67,7 +67,9 @@ export function quorumStatus(world: World, nodes: readonly NodeId[]): IslandStat
   // Across a bridge, `shownStatus` judges each side.
   const hasBridge = nodes.some((node) => isShared(shownIslands(world), node));
   const isStalled = statusOf(heard).able || (!status.leaderless && !hasBridge);
-  return isStalled ? { ...status, verdict: `${nameOf(leader)} leads, but hears no quorum`, isStalled } : status;
+  if (!isStalled) return status;
+  const name = nameOf(leader);
+  return { ...status, verdict: `${name} leads, but hears no quorum`, briefVerdict: `${name} is stuck`, isStalled };
 }
 
 /** Returns alternative texts for an island's voter count, from longest to shortest. */

@@ -98,7 +98,9 @@ function latestNews(world: World, { from }: Period, { catchUps, losers, earlier,
  */
 export function withRecovery({ sentences }: Situation, { adopted, lead }: Recovery) {
   const without = (...types: string[]) => sentences.filter(({ claims }) => !types.includes(claims[0]?.type ?? ''));
-  const faults = without('whole', 'chosen', 'undecided', 'phase');
+  // The wait for a retry is part of the recovery.
+  const isRetry = ({ claims: [first] }: Statement): boolean => first?.type === 'stalled' && first.kind === 'retry';
+  const faults = without('whole', 'chosen', 'undecided', 'phase').filter((one) => !isRetry(one));
   // A decision that tells of an adoption is no routine.
   const own = sentences.filter(({ claims }) => claims[0]?.type === 'chosen' && claims.length > 1);
   const news = adopted.length > 0 ? adopted : own;

@@ -219,10 +219,14 @@ function wordingsOf(
       const first = beginning.opening === opening ? leaderSentence(list) : beginning.opening;
       const news = 'overwrite' in beginning ? beginning.overwrite : null;
       const cause = isHeldUp ? stalled : null;
-      const told = cause === null && lack === undefined ? [beginning.phase, ...faults] : [...faults, beginning.phase];
+      // Where nothing is decided, the cause matters more than the phase.
+      const [phase, lastPhase] =
+        cause === null && lack === undefined ? [beginning.phase, null] : [null, beginning.phase];
       // That there is no leader goes without saying where elections fail.
-      const facts = [news, cause, stall?.kind === 'no-leader' ? null : first, ...told].filter((one) => one !== null);
-      const remark = remarkOn(facts);
+      const facts = [news, cause, stall?.kind === 'no-leader' ? null : first, phase, ...faults].filter(
+        (one) => one !== null,
+      );
+      const remark = lastPhase === null ? remarkOn(facts) : [lastPhase];
       if (facts.length + remark.length === 0) facts.push(say`${allConnected({ count: running.length })}.`);
       return { facts, remark };
     }),

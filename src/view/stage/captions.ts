@@ -69,7 +69,7 @@ export function captionOf(status: IslandStatus, size: number, room: number) {
     [verdict, share],
     [verdict, share.replace(/ [a-z]+s$/, '')],
     [verdict, ''],
-    [status.isStalled && !verdict.includes(':') ? 'Stalled' : verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
+    [status.briefVerdict ?? verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
     ['', share],
     ['', countShort.split(',')[0]!],
   ] as const;

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import { computed } from 'vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import NoteDialog from '#renderer/dialogs/NoteDialog.vue';
@@ -335,7 +336,7 @@ describe('export', () => {
   });
 
   it('a default run is copied as a command with flags alone', async () => {
-    await on.run.newRun({ nodes: 5, seed: 1, client: { demo: true, steady: true } });
+    await on.run.newRun({ nodes: 5, seed: 1, client: DEMO_CLIENT, config: { adaptiveTimeout: true } });
     await play(on, 12 * SECOND);
     show(ExportDialog);
     await settled();

@@ -117,7 +117,7 @@ describe('the headline', () => {
 
   it.each([
     ['coordinator-gone', 5, /^n1 is down\. .* are blocked\.$/],
-    ['duelling-proposers', 9, /^n\d and n\d keep overtaking each other\. Phase [12]/],
+    ['duelling-proposers', 9, /^n\d and n\d keep overtaking each other\./],
     ['amnesia', 15, /^Both red and blue are chosen in instance 1\.$/],
   ])('states what %s shows', async (name, seconds, text) => {
     await play(await opened(name), seconds * SECOND);

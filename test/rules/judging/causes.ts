@@ -2,8 +2,14 @@
 import type { RuleTable } from '../table.ts';
 
 const law = 'property/cluster/results/cause/cause.property.test.ts';
-const ofOneFault = [law, 'with one fault'] as const;
-const ofSeveral = [law, 'with several faults'] as const;
+const ofOneFault = [
+  law,
+  'with one fault, every stall has its kind or follows from it, and at most one in twenty is unknown',
+] as const;
+const ofSeveral = [
+  law,
+  'with several faults, the remedy gets the request answered, or reveals another cause or node',
+] as const;
 
 export const causes: RuleTable = {
   'src/cluster/results/cause/stalls.ts': [

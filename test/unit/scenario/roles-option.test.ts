@@ -9,7 +9,7 @@ const rolesOf = (roles: string) => (defaultRun({ roles }, 1).header.config as { 
 it('"separate" gives the settings of a file with three acceptors, two proposers and one learner', () => {
   const roles = [['acceptor'], ['acceptor'], ['acceptor'], ['proposer'], ['proposer'], ['learner']];
   const { header, title } = defaultRun({ roles: 'separate', nodes: 6 }, 1);
-  expect(header.config).toEqual(headerWith({ nodes: 6, config: { roles } }).config);
+  expect(header.config).toEqual(headerWith({ nodes: 6, config: { roles, adaptiveTimeout: true } }).config);
   expect(title).toBe('Acceptors n1–n3, proposers n4–n5, learner n6');
 });
 

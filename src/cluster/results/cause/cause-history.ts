@@ -13,7 +13,8 @@ export class CauseHistory {
 
   add(diagnosis: Diagnosis, at: number): void {
     this.#diagnosis = diagnosis;
-    for (const spans of this.#spans.values()) if (spans.at(-1)?.to === Infinity) spans.push({ ...spans.pop()!, to: at });
+    for (const spans of this.#spans.values())
+      if (spans.at(-1)?.to === Infinity) spans.push({ ...spans.pop()!, to: at });
     for (const asker of diagnosis.askers) {
       const spans = this.#spans.get(asker.node) ?? [];
       const last = spans.at(-1);

@@ -29,7 +29,7 @@ export function causeBrief(cause: Cause, protocol: AnyProtocol): string {
     case 'loss':
       return cause.isTotal ? 'all messages lost' : `${cause.lost} of ${cause.sent} lost`;
     case 'no-leader':
-      return 'no leader';
+      return cause.frozen === null ? 'no leader' : 'frozen leader';
     case 'duel':
       return `duel of ${shortList(nodes)}`;
     case 'retry':
@@ -85,6 +85,8 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
       if (cause.isTotal) return `the links of ${shortList(nodes)} ${tense('lose', 'lost')} every message`;
       return `${cause.lost} of ${plural(cause.sent, 'message')} ${cause.lost === 1 ? 'was' : 'were'} lost`;
     case 'no-leader':
+      if (cause.frozen !== null && cause.rounds < FAILING_FROM)
+        return `the leader, ${nameOf(cause.frozen)}, ${are(1)} frozen and not yet replaced`;
       return cause.rounds < FAILING_FROM
         ? `there ${are(1)} no leader`
         : `no leader ${tense('has been', 'was')} elected in ${plural(cause.rounds, words.rank)}`;

@@ -109,7 +109,8 @@ export class CauseWatch {
         this.waits.set(record.request, this.startOf(node, record.at, reach));
         if (!this.isFaulty || this.diagnosis.askers.some((one) => one.node === node)) return;
         const island = this.islands.find((nodes) => nodes.includes(node))!;
-        if (this.outlookOf(reach, island, node).obstacle !== null) this.nextLook = 0;
+        const { obstacle, leader } = this.outlookOf(reach, island, node);
+        if (obstacle !== null || (leader === null && this.protocol.leaders)) this.nextLook = 0;
         return;
       }
       case 'answered':

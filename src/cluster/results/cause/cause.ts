@@ -39,8 +39,8 @@ export interface CauseFields {
   timeout: { after: number; answer: number; isTail: boolean };
   /** `nodes` wait for messages, of which `lost` of `sent` were lost. If `isTotal`, their links lose every one. */
   loss: { lost: number; sent: number; isTotal: boolean };
-  /** `nodes` have campaigned, in this many different `rounds`. */
-  'no-leader': { rounds: number };
+  /** `nodes` have campaigned, in this many different `rounds`. The latest leader may be `frozen`. */
+  'no-leader': { rounds: number; frozen: NodeId | null };
   duel: unknown;
   /**
    * The cluster could answer, but the node asks again only `after` its timeout; if that is `null`, TCP has yet to

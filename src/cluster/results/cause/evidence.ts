@@ -24,6 +24,8 @@ export interface Expiries {
 export interface Bid extends Candidacy {
   readonly at: number;
   readonly overtaken: number;
+  /** Whether it is the first in its slot since the faults changed. */
+  readonly isFirst: boolean;
 }
 
 interface SetTimer {
@@ -168,7 +170,12 @@ export class Evidence {
     const isOvertaken =
       isAgain &&
       [...this.bids.values()].some(({ slot, rank }) => slot === old.slot && compareRanks(rank, old.rank) > 0);
-    this.bids.set(node, { ...candidacy, at, overtaken: isAgain ? old.overtaken + Number(isOvertaken) : 0 });
+    this.bids.set(node, {
+      ...candidacy,
+      at,
+      isFirst: !isAgain,
+      overtaken: isAgain ? old.overtaken + Number(isOvertaken) : 0,
+    });
   }
 
   #onRequest(): void {

@@ -57,7 +57,9 @@ export function stallCause(reach: Reach, evidence: Evidence, waiting: Waiting, n
   if (isLeaderless)
     return first ?? (reach.face.phases ? stall.duel(DUEL_FROM) : null) ?? stall.overdue() ?? stall.noLeader();
   const found = first ?? stall.duel(1) ?? stall.retry() ?? stall.lossElsewhere() ?? stall.disk(false);
-  return found ?? (now - since >= stallAfter ? { kind: 'unknown', nodes: [asker] } : null);
+  // A proposer's first try since the faults changed gets the usual time.
+  const { at = 0, isFirst = false } = reach.protocol.leaders ? {} : (evidence.bids.get(asker) ?? {});
+  return found ?? (now - Math.max(since, isFirst ? at : 0) >= stallAfter ? { kind: 'unknown', nodes: [asker] } : null);
 }
 
 class Stall {
@@ -179,7 +181,9 @@ class Stall {
   noLeader(): Cause {
     const since = this.#waiting.unled[0];
     const nodes = this.#servers.filter((node) => (this.#evidence.bids.get(node)?.at ?? -1) >= Math.max(0, since));
-    return { kind: 'no-leader', nodes, rounds: this.#waiting.rounds };
+    const { node = 0, until } = this.#reach.world.terms.at(-1) ?? {};
+    const isFrozen = until === null && this.#reach.frozen.includes(node) && this.#waiting.island.includes(node);
+    return { kind: 'no-leader', nodes, rounds: this.#waiting.rounds, frozen: isFrozen ? node : null };
   }
 
   /** @param times how often the rivals must have been overtaken */
@@ -203,9 +207,11 @@ class Stall {
     const { world, protocol, face } = this.#reach;
     const { asker, askedAt, changedAt, stallAfter } = this.#waiting;
     const struckAt = Math.max(changedAt, this.#evidence.strayedAt[asker]!);
-    if (struckAt < askedAt) return null;
+    // What was only delayed is answered soon after the fault.
+    if (struckAt < askedAt || (struckAt === changedAt && this.#now - changedAt < stallAfter / 2)) return null;
     const resend = this.#resend();
     if (resend !== null || face.isOpaque) return resend;
+    if (!protocol.leaders && (this.#evidence.bids.get(asker)?.at ?? -1) > struckAt) return null;
     const after = protocol.leaders ? (world.config as ClientConfig).clientTimeout : this.#evidence.deadlines.get(asker);
     const isDue = after !== undefined && this.#now - struckAt <= 2 * after + stallAfter;
     const to = this.#evidence.strayedTo[asker]!;

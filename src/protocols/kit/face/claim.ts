@@ -47,6 +47,8 @@ export interface IslandStatus {
   readonly share?: string;
   /** The main caption for this side of the partition: `can choose`. */
   readonly verdict: string;
+  /** The caption for tight spaces. @default the first clause of `verdict` */
+  readonly briefVerdict?: string;
   /** Why the island cannot decide, if its count does not say so: `100 % loss`. */
   readonly obstacle?: string;
   /** Whether the island is able, yet gets nowhere, as in a duel. */

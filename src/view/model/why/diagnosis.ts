@@ -7,6 +7,7 @@ import { remediesOf } from '#cluster/results/cause/remedies.ts';
 import { joined, say, type Statement } from '#protocols/kit/face/claim.ts';
 import { haveStatus } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { islandStatus } from '../islands.ts';
 import { leaderOf } from '../leader.ts';
 import { causeReason, causeSentence, stallOn } from '../stall.ts';
 import { votersOf } from '../voters.ts';
@@ -33,7 +34,9 @@ export function diagnosed(known: WhyContext, explanation: Explanation, seekers: 
   const remedies = told.flatMap((cause) => remediesOf(cause, world));
   const sentences = told.flatMap((cause) => sentencesOf(known, cause));
   // What earlier answers can still decide does not wait for the cause to end.
-  const canFinish = explanation.summary.claims.some(({ type }) => type === 'finishing');
+  const canFinish = world.groups.some(
+    (nodes) => islandStatus(world, nodes).finishing && servers.some((node) => nodes.includes(node)),
+  );
   return {
     ...explanation,
     summary: joined(canFinish ? [explanation.summary, ...sentences] : [...sentences, explanation.summary], ' '),

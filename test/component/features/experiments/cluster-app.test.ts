@@ -16,7 +16,7 @@ async function stageOf(
 ): Promise<{ readonly bridge: InlineBridge; readonly scope: Scope; readonly element: HTMLElement }> {
   const bridge = await InlineBridge.start({ protocol, nodes: 3, seed: 2 });
   bridge.cluster.runUntil(2_000_000);
-  const scope = createClusterApp(bridge, { seek() {}, async play() {}, showTab() {} });
+  const scope = createClusterApp(bridge, { seek() {}, async play() {}, showTab() {}, causes: () => [] });
   open.push(scope);
   const element = document.body.appendChild(document.createElement('div'));
   scope.mount(element);

@@ -49,7 +49,7 @@ beforeEach(async () => {
   Object.assign(useComparison(), { info: { comparison: 1, clusters: [] }, document, shown: true });
   sent = [];
   vi.spyOn(on.bridge, 'request').mockImplementation(async (channel, argument) => {
-    if (channel !== 'frame:acknowledge') sent.push([channel, argument]);
+    if (channel !== 'frame:acknowledge' && channel !== 'timeline:periods') sent.push([channel, argument]);
     return { ok: true, value: channel === 'compare:seek' ? 0 : null } as never;
   });
   show(View);

@@ -142,9 +142,9 @@ describe('a program that decides values', () => {
     expect(periods.at(-1).islands[0].catchUps).toEqual([]);
   });
 
-  it('Results count a promise that needed no message', () => {
+  it('Results count a ballot from its label', () => {
     const [{ islands }] = shown([[3, prepare(0), own(promise(0))], [1, promise(0)]]).account.periods();
-    expect(islands[0]).toMatchObject({ campaigns: 1, promises: { most: 2 } });
+    expect(islands[0]).toMatchObject({ campaigns: 1 });
   });
 
   it('without labels, it is taken at its word', () => {

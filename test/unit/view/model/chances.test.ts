@@ -78,7 +78,7 @@ it('an island without a quorum can finish what earlier answers have begun', () =
     "Transaction 1 can still commit. n3 is down.
     Transaction 1 can still commit. Answers already given still count. For anything new, the cluster has 1 of 2 participants, all needed.
     can still finish transaction 1
-    Nothing is decided in it yet. n3 is down.
+    Nothing is decided in it yet. 2 of the 3 servers run, and all are needed. n3 is down.
     n1 waits for the votes of n2, n3. n2 and n3 have answers on their way.
     n2 said yes, waits for n1."
   `);

@@ -118,6 +118,14 @@ describe('every view words the same cause', () => {
     expect(all.why).toMatch(/^c2 can reach no server\./);
   });
 
+  it('a request that a short freeze of the leader delays is not said to wait for a retry', () => {
+    const put = 'at: 20.1 s, type: request, node: c1, request: { type: operate, operation: put x = 1 }';
+    const freeze = 'at: 20 s, type: fault, node: leader, fault: freeze, settings: { duration: 1 s }';
+    expect(said('protocol: raft, nodes: 3, network: { latency: 10 ms }', 22, freeze, put).rows).toEqual([
+      'frozen leader',
+    ]);
+  });
+
   it('a healthy run has no cause, and can choose', () => {
     expect(said(PAXOS, 30, propose(5))).toMatchObject({ captions: ['can choose'], rows: [null], remedies: [] });
   });
