@@ -7,9 +7,10 @@ import { slotInFocus, urgentSlot } from '#view/model/slots.ts';
 import { isAskersOwn, stallOn } from '#view/model/stall.ts';
 import { whyAdopted } from '#view/model/why/adopted.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
+import { withStalls } from '#view/model/why/diagnosis.ts';
 import { whyLost } from '#view/model/why/loss.ts';
 import { whyOverwritten } from '#view/model/why/overwritten.ts';
-import type { Explanation } from '#view/model/why/reason.ts';
+import type { Explanation, WhyContext } from '#view/model/why/reason.ts';
 import { isStuck, whyStuck } from '#view/model/why/stuck.ts';
 import { waitingSlot, whyWaiting } from '#view/model/why/waiting.ts';
 import { ANSWER_FIRST } from '#view/model/withheld.ts';
@@ -40,6 +41,8 @@ export const useWhy = defineStore('why', () => {
   const question = shallowRef<WhyQuestion | null>(null);
   /** The slot of the adoption or overwritten entry that the headline names; `null` if it names none. */
   const news = shallowRef<number | null>(null);
+  /** Whether the user asked about the moment, and not about something that they selected. */
+  const isAboutNow = shallowRef(false);
   const closeListeners: (() => void)[] = [];
 
   const evidence = computed(() => {
@@ -67,26 +70,28 @@ export const useWhy = defineStore('why', () => {
   const resultOf = (one: Campaign): string => campaignResult(evidence.value!, one).text;
 
   const explanation = computed<Explanation | null>(() => {
-    const known = evidence.value;
-    if (question.value === null || known === null) return null;
+    const [known, asked] = [evidence.value, question.value];
+    if (asked === null || known === null) return null;
+    const own = answerTo(known, asked);
+    return isAboutNow.value ? withStalls(known, own) : own;
+  });
+
+  function answerTo(known: WhyContext, asked: WhyQuestion): Explanation {
     const { world } = known;
     if (campaign.value !== undefined) return whyElection(known, campaign.value, campaigns.value);
-    if (question.value.type === 'lost') return whyLost(known, question.value.flight);
+    if (asked.type === 'lost') return whyLost(known, asked.flight);
     if (
-      (question.value.type === 'waits' && question.value.slot === undefined) ||
-      (question.value.type === 'election' && (isStuck(world) || subject.value === 0))
+      (asked.type === 'waits' && asked.slot === undefined) ||
+      (asked.type === 'election' && (isStuck(world) || subject.value === 0))
     )
       return whyStuck(known);
     const slot = subject.value;
-    const latest =
-      question.value.type === 'slot' &&
-      question.value.isLatest &&
-      (whyAdopted(known, slot) ?? whyOverwritten(known, slot));
+    const latest = asked.type === 'slot' && asked.isLatest && (whyAdopted(known, slot) ?? whyOverwritten(known, slot));
     if (latest) return latest;
     const chosen = world.chosen.get(slot);
-    const isUnheard = question.value.type === 'waits' && isHeldUp(world) && waitingSlot(world) === slot;
+    const isUnheard = asked.type === 'waits' && isHeldUp(world) && waitingSlot(world) === slot;
     return chosen === undefined || isUnheard ? whyWaiting(known, slot) : whyChosen({ ...known, chosen });
-  });
+  }
 
   watch(explanation, (next) => {
     if (next === null || next.reasons.length === 0) return void (cone.explained = null);
@@ -106,6 +111,7 @@ export const useWhy = defineStore('why', () => {
     if (run.hidesVotes && next.type !== 'lost') return;
     if (run.withholds && next.type !== 'lost') return run.refuse('', ANSWER_FIRST);
     question.value = next;
+    isAboutNow.value = false;
   }
 
   /**
@@ -120,6 +126,7 @@ export const useWhy = defineStore('why', () => {
     else if (news.value !== null) ask({ type: 'slot', slot: news.value, isLatest: true });
     else if (isElectionHeadline(world, slot)) ask({ type: 'election' });
     else ask(isStuck(world) ? { type: 'waits' } : { type: 'slot', slot, isLatest: world.chosen.has(slot) });
+    isAboutNow.value = !picked;
   }
 
   /** Whether the headline tells a stall. */

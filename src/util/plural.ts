@@ -1,6 +1,6 @@
 /** Returns the plural of a regular English noun: `slots`, `indexes`, `entries`. */
 export function pluralOf(noun: string): string {
-  if (/(?:s|x|z|ch|sh)$/.test(noun)) return `${noun}es`;
+  if (/(?:s|x|z|(?<!epo)ch|sh)$/.test(noun)) return `${noun}es`;
   return /[^aeiou]y$/.test(noun) ? `${noun.slice(0, -1)}ies` : `${noun}s`;
 }
 

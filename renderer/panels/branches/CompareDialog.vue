@@ -48,6 +48,11 @@ const placeText = computed(() => {
   if (steps === undefined) return `at ${momentText(at)}`;
   return steps.a === steps.b ? `after step ${steps.a}` : `after steps ${steps.a} and ${steps.b}`;
 });
+/** A long common beginning would push the differences out of sight, so only its end is listed. */
+const COMMON_SHOWN = 3;
+const skipped = computed(() =>
+  Math.max(0, (comparison.value?.chosen ?? []).findIndex((slot) => slot.a !== slot.b) - COMMON_SHOWN),
+);
 const differing = computed(() => (comparison.value?.chosen ?? []).filter((slot) => slot.a !== slot.b).length);
 
 useDocumentDialog(() => emit('close'));
@@ -149,7 +154,15 @@ function showEarlier(): void {
             </tr>
           </thead>
           <tbody>
-            <tr v-for="slot in comparison.chosen" :key="slot.slot" :class="{ differs: slot.a !== slot.b }">
+            <tr v-if="skipped > 0">
+              <th scope="row">…</th>
+              <td colspan="2" class="faint-text">{{ skipped }} earlier, the same in both</td>
+            </tr>
+            <tr
+              v-for="slot in comparison.chosen.slice(skipped)"
+              :key="slot.slot"
+              :class="{ differs: slot.a !== slot.b }"
+            >
               <th scope="row">{{ slot.slot }}</th>
               <td>
                 <span v-if="slot.a !== null" class="value chosen">{{ readable(run.face, slot.a) }}</span

@@ -1,14 +1,14 @@
 /** Words the diagnosis (cluster/results/cause) for the headline and the islands' captions. */
-import { causeBrief, causeClause, FAILING_FROM } from '#cluster/results/cause/cause-text.ts';
-import type { Cause, IslandCause } from '#cluster/results/cause/cause.ts';
+import { causeBrief, causeClause, roundsText } from '#cluster/results/cause/cause-text.ts';
+import { FAILING_FROM, type Cause, type IslandCause } from '#cluster/results/cause/cause.ts';
 import type { Period } from '#cluster/results/period.ts';
 import type { World } from '#cluster/world/world.ts';
-import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { phrase, say, type ClaimFields, type Statement } from '#protocols/kit/face/claim.ts';
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
+import { shortList } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { plural } from '#util/plural.ts';
 import { faceIn } from './cluster.ts';
 
 export type Causes = readonly IslandCause[];
@@ -36,8 +36,8 @@ export function stallOn(causes: Causes, nodes: readonly NodeId[]): Cause | undef
 }
 
 /** Whether the cause holds up only one asker, while others may be served. */
-export function isAskersOwn({ kind }: Cause): boolean {
-  return kind === 'retry' || kind === 'unreachable' || kind === 'no-quorum';
+export function isAskersOwn(cause: Cause): boolean {
+  return cause.kind === 'retry' || cause.kind === 'no-quorum' || (cause.kind === 'unreachable' && !cause.unheard);
 }
 
 const stalled = phrase('stalled', (_, text: string) => text);
@@ -45,14 +45,17 @@ const stalled = phrase('stalled', (_, text: string) => text);
 export function causeSentence(cause: Cause, world: World): Statement {
   const { kind, nodes } = cause;
   const clause = causeClause(cause, protocolNamed(world.protocol));
-  // These clauses do not say whom they concern.
-  const isBare = kind === 'unknown' || (kind === 'loss' && !cause.isTotal && nodes.length === 1);
-  const text = isBare ? `${nameOf(nodes[0]!)} waits: ${clause}` : clause;
+  const text = kind === 'unknown' ? `${nameOf(nodes[0]!)} waits: ${clause}` : clause;
   // A name keeps its spelling at the start of a sentence.
   const isNamed = [...world.nodes.keys()].some((node) => text.startsWith(nameOf(node)));
+  return stalled(claimOf(cause), `${isNamed ? text : capital(text)}.`);
+}
+
+function claimOf(cause: Cause): ClaimFields['stalled'] {
+  const { kind, nodes } = cause;
   const from = 'from' in cause ? cause.from : kind === 'retry' ? (cause.server ?? 0) : 0;
-  const absent = kind === 'no-quorum' ? [...cause.frozen, ...cause.cutOff, ...cause.adding, ...cause.removing] : [];
-  return stalled({ kind, nodes, from, absent }, `${isNamed ? text : capital(text)}.`);
+  const lacked = kind === 'no-quorum' ? [...cause.frozen, ...cause.cutOff, ...cause.adding, ...cause.removing] : [];
+  return { kind, nodes, from, absent: kind === 'unreachable' ? (cause.unheard ?? []) : lacked };
 }
 
 /** Says why the cause keeps anything from being decided; empty where its sentence has said that. */
@@ -60,7 +63,13 @@ export function causeReason(cause: Cause, world: World): Statement {
   const { words } = faceIn(world);
   switch (cause.kind) {
     case 'timeout':
-      return say`The answers come too late to count.`;
+      if (cause.slow.length === 0) return say`The answers come too late to count.`;
+      return stalled(
+        { ...claimOf(cause), absent: cause.slow },
+        `It needs an answer over a slow link, from ${shortList(cause.slow)}.`,
+      );
+    case 'unreachable':
+      return cause.unheard ? say`Its heartbeats still arrive, so no other leader is elected.` : say``;
     case 'loss':
       return cause.isTotal ? say`` : say`Each loss costs a timeout and another try.`;
     case 'disk':
@@ -94,11 +103,11 @@ function verdictOf(cause: Cause, world: World): string {
     case 'loss':
       return 'stalled by loss';
     case 'no-leader':
-      return `no leader in ${plural(cause.rounds, words.rank)}`;
+      return `no leader in ${roundsText(cause, protocolNamed(world.protocol))}`;
     case 'duel':
       return 'stalled by a duel';
     case 'retry':
-      return 'waits for a retry';
+      return `${nameOf(cause.nodes[0]!)} waits for a retry`;
     case 'unknown':
       return 'stalled for an unknown cause';
   }

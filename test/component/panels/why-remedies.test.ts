@@ -13,9 +13,26 @@ const propose = (at: string, node: number, value: string) =>
   `{ at: ${at}, type: propose, node: n${node}, value: ${value}, slot: 1 }`;
 const TEA = propose('2 s', 1, 'tea');
 
+it('Why? names the stall of a minority beside the decision that it explains', async () => {
+  const split = '{ at: 1 s, type: partition, groups: [[n1, n2, n3], [n4, n5]] }';
+  const on = await scene();
+  await begin(
+    on,
+    runOf(`{ synod: 1, title: Split, protocol: paxos, commands: [${split}, ${TEA}] }`).header,
+    9 * SECOND,
+  );
+  show(StageHeadline, { slotNumber: 1 });
+  await settled();
+  one('button', 'Why?').click();
+  show(WhyPanel);
+  await settled();
+  expect(one('.why .summary').textContent).toMatch(/ Meanwhile: n4 reaches 2 of 5 acceptors, and needs 3\.$/);
+  expect(one('.remedies').textContent).toContain('Heal');
+});
+
 it.each([
   ['Fit the timers', `network: { latency: 4 s }, commands: [${TEA}]`, /^n1 gives up after/],
-  ['End the loss', `network: { loss: 0.9 }, commands: [${TEA}]`, /^n1 waits: \d+ of \d+ messages were lost/],
+  ['End the loss', `network: { loss: 0.9 }, commands: [${TEA}]`, /^\d+ of the \d+ messages that n1 needed were lost/],
   [
     'Mend the disk of n1',
     `commands: [{ at: 1 s, type: fault, node: n1, fault: slow-disk, settings: { sync: 20 s } }, ${TEA}]`,

@@ -3,6 +3,8 @@ import { partitionPoint } from '#util/bisect.ts';
 import type { Island, Wait } from '../period.ts';
 import { HEALTHY, type AskerCause, type Cause, type CauseKind, type Diagnosis, type RowCauses } from './cause.ts';
 
+const SEQUEL_MAX = 2;
+
 /** The time for which a cause kept an asker waiting. `to` is Infinity while it does. */
 type Span = AskerCause & { readonly from: number; readonly to: number };
 
@@ -47,8 +49,10 @@ export class CauseHistory {
       const span = all[i]!;
       const time = Math.min(to, span.to) - Math.max(from, span.from);
       if (time === 0) continue;
-      // The wait for a retry is part of what the fault before it cost.
-      const cause = span.cause.kind === 'retry' ? (before ?? span.cause) : span.cause;
+      // The wait for a retry is part of what the fault before it cost, unless it is far longer.
+      const isSequel: boolean =
+        span.cause.kind === 'retry' && before !== undefined && time <= SEQUEL_MAX * shares.get(before.kind)!.time;
+      const cause: Cause = isSequel ? before! : span.cause;
       const old = shares.get(cause.kind) ?? { time: 0, longest: 0, cause };
       const isLongest = time >= old.longest;
       shares.set(cause.kind, { ...(isLongest ? { longest: time, cause } : old), time: old.time + time });

@@ -5,7 +5,7 @@ import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.t
 import { faceOf } from '#protocols/kits.ts';
 import { latencyText } from '#util/format.ts';
 import { plural, pluralOf } from '#util/plural.ts';
-import type { Cause } from './cause.ts';
+import { FAILING_FROM, type Cause } from './cause.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -18,6 +18,7 @@ export function causeBrief(cause: Cause, protocol: AnyProtocol): string {
     case 'no-learner':
       return `no ${faceOf(protocol).words.learner}`;
     case 'unreachable':
+      if (cause.unheard) return `${nodeList(nodes)} cannot hear ${shortList(cause.unheard)}`;
       if (isSeveral(cause)) return `no ${roleOf(cause, protocol)}`;
       return cause.state === 'cut off'
         ? `${nameOf(cause.from)} cut off from ${nodeList(nodes)}`
@@ -25,9 +26,10 @@ export function causeBrief(cause: Cause, protocol: AnyProtocol): string {
     case 'disk':
       return `${cause.sync === null ? 'full' : 'slow'} ${nodes.length === 1 ? 'disk' : 'disks'} of ${shortList(nodes)}`;
     case 'timeout':
-      return `timeout ${timesOf(cause).join(', answer ')}`;
+      return `timeout ${timesOf(cause).join(cause.trips > 1 ? ', needs ' : ', answer ')}`;
     case 'loss':
-      return cause.isTotal ? 'all messages lost' : `${cause.lost} of ${cause.sent} lost`;
+      if (cause.isTotal) return 'all messages lost';
+      return `${cause.lost} of ${cause.sent} lost${nodes.length === 1 ? `, for ${nodeList(nodes)}` : ''}`;
     case 'no-leader':
       return cause.frozen === null ? 'no leader' : 'frozen leader';
     case 'duel':
@@ -63,6 +65,8 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
       return `no ${words.learner} ${can} tell ${shortList(nodes)} what ${are(1)} ${words.chosen}`;
     case 'unreachable': {
       const [from, role] = [nameOf(cause.from), roleOf(cause, protocol)];
+      if (cause.unheard)
+        return `the leader, ${nodeList(nodes)}, ${tense('cannot', 'could not')} hear ${shortList(cause.unheard)}`;
       if (isSeveral(cause)) return `${from} ${can} reach no ${role}`;
       const who = cause.role === 'server' ? nodeList(nodes) : `the ${role}, ${nodeList(nodes)}`;
       if (cause.state !== 'cut off') return `${who}${cause.role === 'server' ? '' : ','} ${are(1)} ${cause.state}`;
@@ -79,17 +83,17 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
     case 'timeout': {
       const [after, answer] = timesOf(cause);
       const takes = cause.isTail ? `${can} take` : tense('takes', 'took');
-      return `${nodeList(nodes)} ${tense('gives', 'gave')} up after ${after}, and an answer ${takes} ${answer}`;
+      return `${nodeList(nodes)} ${tense('gives', 'gave')} up after ${after}, and ${cause.trips > 1 ? 'installing a leader' : 'an answer'} ${takes} ${answer}`;
     }
     case 'loss':
       if (cause.isTotal) return `the links of ${shortList(nodes)} ${tense('lose', 'lost')} every message`;
-      return `${cause.lost} of ${plural(cause.sent, 'message')} ${cause.lost === 1 ? 'was' : 'were'} lost`;
+      return `${cause.lost} of the ${plural(cause.sent, 'message')} that ${shortList(nodes)} needed ${cause.lost === 1 ? 'was' : 'were'} lost`;
     case 'no-leader':
       if (cause.frozen !== null && cause.rounds < FAILING_FROM)
         return `the leader, ${nameOf(cause.frozen)}, ${are(1)} frozen and not yet replaced`;
       return cause.rounds < FAILING_FROM
         ? `there ${are(1)} no leader`
-        : `no leader ${tense('has been', 'was')} elected in ${plural(cause.rounds, words.rank)}`;
+        : `no leader ${tense('has been', 'was')} elected in ${roundsText(cause, protocol)}`;
     case 'duel':
       return `${shortList(nodes)} ${tense('keep', 'kept')} overtaking each other`;
     case 'retry':
@@ -102,8 +106,11 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
   }
 }
 
-/** After this many rounds without a winner, elections are told as failing. */
-export const FAILING_FROM = 3;
+/** Where every server nominates itself, a round of an election need not raise the rank. */
+export function roundsText({ rounds }: Cause<'no-leader'>, protocol: AnyProtocol): string {
+  const { elections, words } = faceOf(protocol);
+  return plural(rounds, elections?.hasSelfNomination ? 'round' : words.rank);
+}
 
 /** What the clause leaves out, as further clauses: who is missing from a quorum, and which change waits for it. */
 export function causeDetails(cause: Cause, isCurrent = true): string[] {

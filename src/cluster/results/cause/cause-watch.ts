@@ -164,7 +164,7 @@ export class CauseWatch {
     for (const [request, { askedAt }] of this.waits)
       this.waits.set(request, { ...this.startOf(request.node, at, reach), askedAt });
     if (changes.some(({ isGradual }) => isGradual)) this.evidence.hasty.clear();
-    if (changes.some(({ kind }) => kind !== 'setting')) this.evidence.bids.clear();
+    this.evidence.bids.clear();
     this.outlooks = new Map();
     this.nextLook = 0;
   }

@@ -32,11 +32,16 @@ export interface CauseFields {
     state: 'cut off' | 'down' | 'frozen';
     /** The single cuts that are in the way; none for a partition. */
     links: readonly Direction[];
+    /** If a leader is deaf, all servers that hear it and cannot answer; `from` is the first. */
+    unheard?: Nodes;
   };
   /** `sync` is the longest sync of these nodes' disks; `null` if they are full. */
   disk: { sync: number | null };
-  /** The node gives up `after` this long. If `isTail`, only the slower answers take as long as `answer`. */
-  timeout: { after: number; answer: number; isTail: boolean };
+  /**
+   * The node gives up `after` this long. If `isTail`, only the slower answers take as long as `answer`. That is
+   * more than one of `trips` while a leader is being established. `slow` are the voters with slow links that it needs.
+   */
+  timeout: { after: number; answer: number; isTail: boolean; trips: number; slow: Nodes };
   /** `nodes` wait for messages, of which `lost` of `sent` were lost. If `isTotal`, their links lose every one. */
   loss: { lost: number; sent: number; isTotal: boolean };
   /** `nodes` have campaigned, in this many different `rounds`. The latest leader may be `frozen`. */
@@ -78,6 +83,9 @@ export interface Diagnosis {
   readonly askers: readonly AskerCause[];
   readonly islands: readonly IslandCause[];
 }
+
+/** After this many rounds without a winner, elections count as failing. */
+export const FAILING_FROM = 3;
 
 export const HEALTHY: Diagnosis = { askers: [], islands: [] };
 

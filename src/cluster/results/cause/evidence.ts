@@ -160,7 +160,15 @@ export class Evidence {
     const last = old?.cause.after ?? Infinity;
     const told = last < slow && Math.max(after / last, last / after) < SAME_SIZE ? last : after;
     const isTail = told >= usual;
-    const cause = { kind: 'timeout', nodes: [node], after: told, answer: isTail ? slow : usual, isTail } as const;
+    const cause = {
+      kind: 'timeout',
+      nodes: [node],
+      after: told,
+      answer: isTail ? slow : usual,
+      isTail,
+      trips,
+      slow: slowVoters(reach, node),
+    } as const;
     this.hasty.set(node, { at, before: before(old), cause });
   }
 
@@ -234,4 +242,14 @@ function silenceAt(reach: Reach, node: NodeId, quantile: number): number {
   if (leader === undefined || leader === node) return 0;
   const spread = reach.delay(leader, node, quantile) - reach.delay(leader, node, 1 - quantile);
   return heartbeat / reach.conditionsOf(leader).clockRate + spread;
+}
+
+/** The voters that hold up a node's quorum, if their links are slower than those of the network. */
+function slowVoters(reach: Reach, node: NodeId): NodeId[] {
+  const { links } = reach.world;
+  const trip = reach.quorumTrip(node, 0.5);
+  const hasOwnLink = (one: NodeId): boolean => links.has(directionKey(node, one)) || links.has(directionKey(one, node));
+  const others = reach.servers.filter((one) => one !== node && reach.answering(node)(one));
+  const slow = others.filter((one) => hasOwnLink(one) && reach.roundTrip(node, one, 0.5) >= trip);
+  return slow.length === others.length ? [] : slow;
 }

@@ -104,8 +104,10 @@ function unheardLeader(reach: Reach, island: Nodes): Cause | null {
     return null;
   const hears = (node: NodeId): boolean => reach.responds(node) && reach.hasVote(node) && reach.sends(leader, node);
   if (!reach.hasQuorum(leader, hears)) return null;
-  const from = reach.servers.find((node) => hears(node) && !reach.sends(node, leader, true));
-  return from === undefined ? null : unreachable(reach, from, 'leader', [leader]);
+  const unheard = reach.servers.filter((node) => hears(node) && !reach.sends(node, leader, true));
+  if (unheard.length === 0) return null;
+  const links = unheard.map((from) => ({ from, to: leader }));
+  return { kind: 'unreachable', nodes: [leader], from: unheard[0]!, role: 'leader', state: 'cut off', links, unheard };
 }
 
 export function unreachable(reach: Reach, from: NodeId, role: Cause<'unreachable'>['role'], nodes: Nodes): Cause {

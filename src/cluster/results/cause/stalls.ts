@@ -1,7 +1,7 @@
 /** The causes that show only while a request waits. Each needs evidence from that wait. */
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { ClientConfig } from '#protocols/log-service/client/config.ts';
-import type { Cause } from './cause.ts';
+import { FAILING_FROM, type Cause } from './cause.ts';
 import type { Evidence, Traffic } from './evidence.ts';
 import { cutsAmong, unreachable } from './obstacles.ts';
 import { TAIL, type Reach } from './reach.ts';
@@ -135,7 +135,10 @@ class Stall {
     const isDisruptive = this.#now - unled[1] <= STALL_FACTOR * stallAfter && unled[1] >= 0;
     const isEnough = !reach.protocol.leaders || isDisruptive || this.#servers.every(isNeeded);
     const isRepeated = recent.some(({ before }) => before >= this.#waiting.since);
-    return isEnough || (leader === null && isRepeated && hasty.length > 1) ? recent[0]!.cause : null;
+    // Or if it outbids every other candidate, and never waits for its own votes.
+    const bids = [...this.#evidence.bids].sort(([, a], [, b]) => b.rank.round - a.rank.round);
+    const outbids = this.#waiting.rounds >= FAILING_FROM && hasty.includes(bids[0]?.[0] ?? 0);
+    return isEnough || (leader === null && isRepeated && (hasty.length > 1 || outbids)) ? recent[0]!.cause : null;
   }
 
   /** Loss is the cause once somebody has given up waiting for what was lost. */

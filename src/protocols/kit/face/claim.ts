@@ -176,7 +176,7 @@ export interface ClaimFields {
   waited: { packet: number; since: number; cause: string };
   /** A partition separates each of these nodes from each node of `from`. */
   cutOff: { nodes: Nodes; from: Nodes };
-  /** The diagnosis names this kind of cause, and these nodes, as seen `from` a node or else 0. A quorum lacks the `absent`. */
+  /** The diagnosis names this kind of cause, and these nodes, as seen `from` a node or else 0. It lacks the answers of the `absent`. */
   stalled: { kind: string; nodes: Nodes; from: NodeId; absent: Nodes };
   /** The number of islands with a running server. */
   split: { count: number };

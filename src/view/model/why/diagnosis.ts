@@ -44,6 +44,17 @@ export function diagnosed(known: WhyContext, explanation: Explanation, seekers: 
   };
 }
 
+/** Adds to the explanation of the latest news what holds up the other islands meanwhile. */
+export function withStalls(known: WhyContext, explanation: Explanation): Explanation {
+  const { world, causes = [] } = known;
+  const running = causes.filter(({ island }) => island.some((node) => world.nodes.get(node)?.up));
+  const stalls = running.flatMap(({ island }) => stallOn(causes, island) ?? []);
+  if (stalls.length === 0 || explanation.summary.claims.some(({ type }) => type === 'stalled')) return explanation;
+  const cause = closest(stalls);
+  const summary = say`${explanation.summary} Meanwhile: ${causeSentence(cause, world)}`;
+  return { ...explanation, summary, remedies: remediesOf(cause, world) };
+}
+
 /** Single cuts can leave a quorum to the island, and none to the very server that is asked about. */
 function ownLack({ world, causes }: WhyContext, servers: readonly NodeId[]): Cause | null {
   const down = [...world.nodes.values()].flatMap(({ node, up }) => (up ? [] : node));

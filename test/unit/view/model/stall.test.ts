@@ -45,7 +45,9 @@ describe('every view words the same cause', () => {
 
   it.each(['raft', 'zab', 'multipaxos'])('endless elections of %s on a slow network are a timeout', (protocol) => {
     const all = said(`protocol: ${protocol}, nodes: 5`, 150, latency('8 s', 20));
-    expect(all.headline).toMatch(/^n\d gives up after [\d.]+ s, and an answer takes (16|40) s\./);
+    expect(all.headline).toMatch(
+      /^n\d gives up after [\d.]+ s, and (an answer takes 16|installing a leader takes 40) s\./,
+    );
     expect(all).toMatchObject({ captions: ['stalled by timeouts'], remedies: ['fit-timers'] });
   });
 
@@ -108,7 +110,7 @@ describe('every view words the same cause', () => {
 
   it('loss', () => {
     const all = said(PAXOS, 30, 'at: 1 s, type: network, settings: { loss: 0.8 }', propose(5));
-    expect(all.headline).toMatch(/^n5 waits: \d+ of \d+ messages were lost\.$/);
+    expect(all.headline).toMatch(/^\d+ of the \d+ messages that n5 needed were lost\.$/);
     expect(all).toMatchObject({ captions: ['stalled by loss'], remedies: ['end-loss'] });
   });
 
@@ -124,6 +126,41 @@ describe('every view words the same cause', () => {
     expect(said('protocol: raft, nodes: 3, network: { latency: 10 ms }', 22, freeze, put).rows).toEqual([
       'frozen leader',
     ]);
+  });
+
+  it('a deaf leader is named, and none of its followers is blamed', () => {
+    const all = said(
+      'protocol: raft, nodes: 3, config: { checkQuorum: false }',
+      60,
+      'at: 20 s, type: cut-pattern, pattern: deaf, nodes: [leader]',
+    );
+    expect(all.why).toMatch(
+      /^The leader, n\d, cannot hear n\d and n\d\. Its heartbeats still arrive, so no other leader/,
+    );
+    expect(all.rows[0]).toMatch(/^n\d cannot hear n\d and n\d$/);
+  });
+
+  it('one fast clock that outbids every candidate is a timeout', () => {
+    const fast = 'at: 20 s, type: fault, node: n1, fault: clock, settings: { rate: 10 }';
+    const all = said('protocol: raft, nodes: 5, config: { preVote: false, checkQuorum: false }', 120, fast);
+    expect(all.headline).toMatch(/^n1 gives up after \d+ ms, and an answer takes 1\.1 s\./);
+    expect(all.remedies).toEqual(['fit-timers']);
+  });
+
+  it('the slow link that a quorum needs is named', () => {
+    const links = ['from: n3, to: all', 'from: all, to: n3'].map(
+      (one) => `at: 1 s, type: link, ${one}, settings: { latency: 4 s }`,
+    );
+    const crashes = [1, 2].map((node) => `at: 1 s, type: crash, node: n${node}`);
+    expect(said(PAXOS, 40, ...links, ...crashes, propose(5)).why).toContain(
+      'It needs an answer over a slow link, from n3.',
+    );
+  });
+
+  it('the end of the loss does not turn its stall into a duel', () => {
+    const loss = (at: number, share: number) => `at: ${at} s, type: network, settings: { loss: ${share} }`;
+    const all = said(PAXOS, 60.1, loss(1, 0.8), propose(1), propose(2, 'red'), propose(3, 'blue'), loss(60, 0));
+    expect(all.captions).not.toContain('stalled by a duel');
   });
 
   it('a healthy run has no cause, and can choose', () => {
