@@ -40,7 +40,9 @@ function movesText(before: readonly Island[], after: readonly Island[]): string 
   if (away.length > 1 && !isCutOff)
     return `split into islands of ${listText(after.flatMap(({ nodes }) => (nodes.length > 0 ? String(nodes.length) : [])))}`;
   const who = nodeList(away.flat().sort((a, b) => a - b));
-  if (away.length > 0) parts.unshift(`${who} ${isCutOff ? 'cut' : 'split'} off${away.length > 1 ? ' separately' : ''}`);
+  const how =
+    away.length === 1 ? '' : away.every(({ length }) => length === 1) ? ' separately' : ` in ${away.length} groups`;
+  if (away.length > 0) parts.unshift(`${who} ${isCutOff ? 'cut' : 'split'} off${how}`);
   return parts.length === 0 ? null : parts.join('; ');
 }
 

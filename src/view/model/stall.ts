@@ -60,9 +60,10 @@ function claimOf(cause: Cause): ClaimFields['stalled'] {
 
 /** Says why the cause keeps anything from being decided; empty where its sentence has said that. */
 export function causeReason(cause: Cause, world: World): Statement {
-  const { words } = faceIn(world);
+  const { words, outcome } = faceIn(world);
   switch (cause.kind) {
     case 'timeout':
+      if (outcome) return say`The votes come too late, so the transactions abort.`;
       if (cause.slow.length === 0) return say`The answers come too late to count.`;
       return stalled(
         { ...claimOf(cause), absent: cause.slow },
@@ -71,6 +72,7 @@ export function causeReason(cause: Cause, world: World): Statement {
     case 'unreachable':
       return cause.unheard ? say`Its heartbeats still arrive, so no other leader is elected.` : say``;
     case 'loss':
+      if (outcome) return say`A transaction aborts if one vote is missing.`;
       return cause.isTotal ? say`` : say`Each loss costs a timeout and another try.`;
     case 'disk':
       return say`A step counts only when it is saved.`;

@@ -119,8 +119,8 @@ export class CauseWatch {
       case 'rejected': {
         const { node } = record.request;
         const hasFailed = record.type === 'rejected' || (record.type === 'abandoned' && record.hasFailed);
-        if (!hasFailed) this.failures.delete(node);
-        else if (!this.failures.has(node)) this.failures.set(node, this.waits.get(record.request)!);
+        if (!hasFailed && record.type !== 'refused') this.failures.delete(node);
+        else if (hasFailed && !this.failures.has(node)) this.failures.set(node, this.waits.get(record.request)!);
         this.waits.delete(record.request);
         if (this.diagnosis !== HEALTHY || hasFailed) this.nextLook = 0;
         return;
@@ -163,7 +163,7 @@ export class CauseWatch {
     this.failures.clear();
     for (const [request, { askedAt }] of this.waits)
       this.waits.set(request, { ...this.startOf(request.node, at, reach), askedAt });
-    if (changes.some(({ isGradual }) => isGradual)) this.evidence.hasty.clear();
+    if (changes.some(({ isGradual }) => isGradual)) this.evidence.settle(at);
     this.evidence.bids.clear();
     this.outlooks = new Map();
     this.nextLook = 0;

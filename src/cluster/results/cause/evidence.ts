@@ -64,6 +64,8 @@ export class Evidence {
   /** Whether the step that is being read has sent a request, and the key of the timer that it has set. */
   #hasAsked: boolean;
   #set: string | null;
+  /** When the settings last changed. A timer from before then says nothing about the present ones. */
+  #settledAt: number;
   /** The timer of the step that is being read. */
   #firing: (SetTimer & { readonly node: NodeId; readonly name: string }) | null;
 
@@ -88,6 +90,7 @@ export class Evidence {
     this.#timers = new Map(from && from.#timers);
     this.#hasAsked = from ? from.#hasAsked : false;
     this.#set = from ? from.#set : null;
+    this.#settledAt = from ? from.#settledAt : -1;
     this.#firing = from ? from.#firing : null;
   }
 
@@ -142,7 +145,7 @@ export class Evidence {
   /** Notes that the timer of this step has ended a wait: its node campaigns anew, or steps down. */
   giveUp(node: NodeId, at: number, reach: Reach): void {
     const timer = this.#firing;
-    if (timer?.node !== node || reach.face.isOpaque) return;
+    if (timer?.node !== node || timer.at < this.#settledAt || reach.face.isOpaque) return;
     this.#firing = null;
     const { world, protocol } = reach;
     // A leader counts its silent heartbeats, and the first election of a run comes early.
@@ -170,6 +173,12 @@ export class Evidence {
       slow: slowVoters(reach, node),
     } as const;
     this.hasty.set(node, { at, before: before(old), cause });
+  }
+
+  /** Forgets the timers that were too short, because they or the network have changed. */
+  settle(at: number): void {
+    this.hasty.clear();
+    this.#settledAt = at;
   }
 
   addBid(node: NodeId, candidacy: Candidacy, at: number): void {
@@ -217,14 +226,16 @@ export class Evidence {
     // A flapping link loses packets at a cut that is none of the user's.
     const isRandom = cause === 'cut' ? flaps(reach.world, key) && reach.sends(from, to, true) : RANDOM.has(cause);
     if (isRandom) this.#count(this.#lost, from, to);
+    // What never had a chance, or has not left yet, would make the loss look smaller than it is.
+    else if (cause !== 'order') this.#count(this.#sent, from, to, -1);
     const times = isRandom ? this.lostAt : this.strayedAt;
     if (cause !== 'order') times[from] = times[to] = at;
   }
 
-  #count(counts: number[], from: NodeId, to: NodeId): void {
-    counts[from]!++;
-    counts[to]!++;
-    if (!isClient(from) && !isClient(to)) counts[BETWEEN_SERVERS]!++;
+  #count(counts: number[], from: NodeId, to: NodeId, by = 1): void {
+    counts[from]! += by;
+    counts[to]! += by;
+    if (!isClient(from) && !isClient(to)) counts[BETWEEN_SERVERS]! += by;
   }
 }
 

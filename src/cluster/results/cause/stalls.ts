@@ -15,6 +15,8 @@ const DUEL_FROM = 2;
 const ELECTION_TIMEOUTS_MAX = 5;
 /** The share of lost messages from which loss explains an election that does not end. */
 const HEAVY_LOSS = 0.1;
+/** From this share on, loss is the cause even if rivals overtake each other before a timer runs out. */
+const CRIPPLING_LOSS = 0.3;
 
 /** A request that waits or, with `asker` 0, an island that would keep one waiting. */
 export interface Waiting {
@@ -59,7 +61,12 @@ export function stallCause(reach: Reach, evidence: Evidence, waiting: Waiting, n
   const found = first ?? stall.duel(1) ?? stall.retry() ?? stall.lossElsewhere() ?? stall.disk(false);
   // A proposer's first try since the faults changed gets the usual time.
   const { at = 0, isFirst = false } = reach.protocol.leaders ? {} : (evidence.bids.get(asker) ?? {});
-  return found ?? (now - Math.max(since, isFirst ? at : 0) >= stallAfter ? { kind: 'unknown', nodes: [asker] } : null);
+  return (
+    found ??
+    (now - Math.max(since, waiting.changedAt, isFirst ? at : 0) >= stallAfter
+      ? { kind: 'unknown', nodes: [asker] }
+      : null)
+  );
 }
 
 class Stall {
@@ -202,7 +209,9 @@ class Stall {
       if (bid === undefined || bid.slot !== (own?.slot ?? bid.slot) || !reach.hasQuorum(node)) return false;
       return this.#hasStalled && times < DUEL_FROM ? own !== undefined || bid.at >= askedAt : bid.overtaken >= times;
     });
-    return nodes.length > 1 ? { kind: 'duel', nodes } : null;
+    if (nodes.length < 2) return null;
+    const [sent, lost] = this.#waiting.traffic;
+    return (lost >= CRIPPLING_LOSS * sent ? this.lossElsewhere() : null) ?? { kind: 'duel', nodes };
   }
 
   /** A request that a fault has swallowed waits for its own timer, also when the fault is over. */

@@ -55,7 +55,7 @@ export class BriefLog {
   lines(log: LogLines, { world, periods, from = 0, until = Infinity }: Stretch): BriefLine[] {
     const { only, proven } = this.#context;
     const indexOf = (seq: number): number => countBelow(log.lines, seq, (line) => line.seq);
-    const merged = new MergedDeeds(only !== null);
+    const merged = new MergedDeeds(only !== null, log.first <= from);
     const [openings, violations]: [BriefLine[], LogLine[]] = [[], []];
     for (const line of log.lines.slice(indexOf(from), indexOf(until))) {
       if (line.kind === 'gossip' || !standsAt(line, until)) continue;

@@ -24,6 +24,8 @@ interface Try {
   /** The tries in a row that have got nowhere, and how many of them its line stands for. */
   readonly streak: number;
   readonly count: number;
+  /** Whether earlier tries of the streak may be older than the lines at hand. */
+  readonly isPartial: boolean;
   isRefused: boolean;
   /** It has got somewhere, or an act has followed it. */
   isKept: boolean;
@@ -53,8 +55,13 @@ export class MergedDeeds {
   readonly #answers = new Map<string, { readonly line: OpenLine; readonly count: number }>();
   readonly #isOwnLog: boolean;
 
-  constructor(isOwnLog: boolean) {
+  /** The nodes and slots whose tries are known to have ended; `null` once that holds for all. */
+  #ended: Set<string> | null;
+
+  /** @param isWhole whether the lines begin where the run or a period does */
+  constructor(isOwnLog: boolean, isWhole = true) {
     this.#isOwnLog = isOwnLog;
+    this.#ended = isWhole ? null : new Set();
   }
 
   get lines(): BriefLine[] {
@@ -63,6 +70,7 @@ export class MergedDeeds {
 
   /** Keeps later steps out of the lines so far, so that an act stands between what came before it and after. */
   close(): void {
+    this.#ended = null;
     this.#open.clear();
     this.#answers.clear();
     for (const one of this.#tries.values()) one.isKept = true;
@@ -71,7 +79,10 @@ export class MergedDeeds {
   take(step: LogLine, deed: ToldDeed, index: number): void {
     const node = step.node!;
     const place = placeOf(deed, node);
-    if (deed.endsTries) this.#tries.delete(place);
+    if (deed.endsTries) {
+      this.#tries.delete(place);
+      this.#ended?.add(place);
+    }
     if (deed.isMinor && !this.#isOwnLog) return;
     if (deed.tries !== undefined) return this.#begin(step, deed, index, place);
     if (this.#isOwnLog && (deed.tryOf ?? node) !== node) return this.#answer(step, deed, index);
@@ -99,13 +110,15 @@ export class MergedDeeds {
     const folded = streak > (before?.isRefused ? DUEL_TRIES_KEPT : 1) ? before : undefined;
     const ordinal = deed.tries === 'first' ? 1 : before?.ordinal ? before.ordinal + 1 : 0;
     const count = (folded?.count ?? 0) + 1;
-    const tries = ordinal > 1 ? [`, its ${ordinalText(ordinal)} try`] : count > 1 ? [`(${count} tries)`] : [];
+    const isPartial = before ? streak > 1 && before.isPartial : ordinal === 0 && this.#ended?.has(place) === false;
+    const times = `(${count}${isPartial ? ' or more' : ''} tries)`;
+    const tries = ordinal > 1 ? [`, its ${ordinalText(ordinal)} try`] : count > 1 ? [times] : [];
     const line = this.#add(step, deed, index, tries);
     for (const earlier of folded?.lines ?? []) earlier.isFolded = true;
     line.nodes.push(step.node!);
     line.steps.push(...(folded?.lines[0]!.steps.slice(-FOLDED_STEPS_MAX) ?? []), step);
     this.#positions.set(place, line.position);
-    this.#tries.set(place, { lines: [line], ordinal, streak, count, isRefused: false, isKept: false });
+    this.#tries.set(place, { lines: [line], ordinal, streak, count, isPartial, isRefused: false, isKept: false });
   }
 
   /** A node's own log lacks the tries of the others, so its answers to them fold by themselves. */

@@ -96,7 +96,7 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     orphan === undefined || seekers.includes(orphan.rank!.node) ? '' : say` ${canStill(orphan, protocol)}.`;
   const isUnheard = world.chosen.has(slot) && reasons.length > 0;
   const pending = isUnheard
-    ? say`A value is ${face.words.chosen} in it, but its proposers have not heard that.`
+    ? say`It is decided, but not every node that waits for it has heard that.`
     : reasons.length > 0 || isInSomeLog || orphan
       ? say`${nothingYet({ slot }, face)}${outlook}`
       : idle;
@@ -297,12 +297,13 @@ export function repliesTo(
   return joined(clauses, '; ');
 }
 
-/** Returns the earliest slot that a running proposer works on; without one, the slot in focus. */
+/** Returns the earliest undecided slot that a node works on, or else the latest; without one, the slot in focus. */
 export function waitingSlot(world: World): number {
   const { trying } = faceIn(world);
   const views = [...world.nodes.values()].flatMap(({ up, view }) => (up ? (view?.slots ?? []) : []));
   const slots = views.filter((view) => trying(view) !== null).map(({ slot }) => slot);
   // A node's view does not show a request whose first save still waits for its disk.
   slots.push(...[...world.requests.values()].flatMap(({ body }) => slotAskedIn(world, JSON.parse(body)) ?? []));
-  return slots.length > 0 ? Math.min(...slots) : slotInFocus(world, null);
+  const open = slots.filter((slot) => !world.chosen.has(slot));
+  return open.length > 0 ? Math.min(...open) : slots.length > 0 ? Math.max(...slots) : slotInFocus(world, null);
 }

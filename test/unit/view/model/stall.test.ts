@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { causeBrief } from '#cluster/results/cause/cause-text.ts';
+import { fittedConfig } from '#cluster/setup/fit-timers.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { situationOf } from '#view/model/situation.ts';
 import { whyStuck } from '#view/model/why/stuck.ts';
 import { waitingSlot, whyWaiting } from '#view/model/why/waiting.ts';
 import { captionStatus } from '#view/stage/captions.ts';
+import { SECOND, Watched } from '#test/property/cluster/results/cause/faults.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { replayed } from '#test/support/traced.ts';
 
@@ -86,7 +88,7 @@ describe('every view words the same cause', () => {
     );
     expect(all.headline).toBe('No learner can tell n4 what is chosen. Tea is chosen. n5 is cut off.');
     expect(all.why).toBe(
-      'No learner can tell n4 what is chosen. A value is chosen in it, but its proposers have not heard that.',
+      'No learner can tell n4 what is chosen. It is decided, but not every node that waits for it has heard that.',
     );
     expect(all.captions[0]).toBe('has a quorum but no learner');
     expect(all).toMatchObject({ rows: ['no learner', '0 of 3, needs 2'], remedies: ['heal'] });
@@ -161,6 +163,38 @@ describe('every view words the same cause', () => {
     const loss = (at: number, share: number) => `at: ${at} s, type: network, settings: { loss: ${share} }`;
     const all = said(PAXOS, 60.1, loss(1, 0.8), propose(1), propose(2, 'red'), propose(3, 'blue'), loss(60, 0));
     expect(all.captions).not.toContain('stalled by a duel');
+  });
+
+  it.each(['zab', 'raft'])(
+    'after its timers are fitted, %s is never said to time out, or to stall for no reason',
+    (protocol) => {
+      const run = new Watched(runOf(`{ synod: 1, title: Fit, seed: 3, protocol: ${protocol} }`).header).run(
+        20 * SECOND,
+      );
+      run.do([{ type: 'network', settings: { latency: { min: 5.5 * SECOND, max: 9.5 * SECOND } } }]).run(120 * SECOND);
+      const read = run.log.records().length;
+      run.do([{ type: 'configure', config: fittedConfig(run.world) }]).run(600 * SECOND);
+      const kinds = run.log
+        .since(read)
+        .flatMap((one) => (one.type === 'causes' ? one.islands.map(({ cause }) => cause.kind) : []));
+      expect(kinds.filter((kind) => kind !== 'no-leader' && kind !== 'retry')).toEqual([]);
+      expect(run.periods().at(-1).islands[0].answered).toBeGreaterThan(0);
+    },
+  );
+
+  it('transactions that keep aborting are still put down to loss while the coordinator refuses others', () => {
+    const setup = 'protocol: twophase, nodes: 5, config: { patience: 27 s }, client: { enabled: true }';
+    expect(said(setup, 240, 'at: 1 s, type: network, settings: { loss: 0.65, latency: 7 s }').captions).toEqual([
+      'stalled by loss',
+    ]);
+  });
+
+  it('rivals under heavy loss are stalled by the loss, which is counted as it is set', () => {
+    const setup = `${PAXOS}, config: { retryAfter: 30 s }, client: { enabled: true }`;
+    const [, lost, sent] = /^(\d+) of the (\d+) messages/.exec(
+      said(setup, 200, 'at: 1 s, type: network, settings: { loss: 0.7, latency: 7 s }').headline,
+    );
+    expect(lost / sent).toBeGreaterThan(0.5);
   });
 
   it('a healthy run has no cause, and can choose', () => {
