@@ -98,7 +98,7 @@ describe.each(breadth(['raft', 'zab'], Object.keys(foreign)))('a run of %s', (pr
     expect(Object.fromEntries(found)).toEqual({});
     if (on.run.face.entries === undefined) return;
     // Confirms that the scan sees panels and their tooltips.
-    const text = `A decision is one committed ${on.run.face.words.slot![0]}. Messages that a node sends to itself are included.`;
+    const text = `A decision is one committed ${on.run.face.words.slot![0]}. Messages that a node sends to itself are included. An experiment leaves those out, and adds the ones under Other.`;
     await eventually(async () => {
       await settled();
       expect(pageTexts(app)).toContain(text);

@@ -42,7 +42,7 @@ test('names only add to the fields of --json, and word the periods', SLOW, async
   );
   expect(named).toContain('"text":"n2 crashed","namedText":"N1 crashed"');
   expect(named!.replace(/,"namedText":.*/g, '}').replace(',"names":["N0","N1","N2"]', '')).toBe(
-    plain!.replace('"act":"n2 crashed"', '"act":"N1 crashed"'),
+    plain!.replaceAll(/"(act|title)":"n2 crashed"/g, '"$1":"N1 crashed"'),
   );
 });
 

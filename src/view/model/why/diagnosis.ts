@@ -9,6 +9,7 @@ import { haveStatus } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { islandStatus } from '../islands.ts';
 import { leaderOf } from '../leader.ts';
+import { urgentSlot } from '../slots.ts';
 import { causeReason, causeSentence, stallOn } from '../stall.ts';
 import { votersOf } from '../voters.ts';
 import { lostDisks } from './erased.ts';
@@ -33,13 +34,19 @@ export function diagnosed(known: WhyContext, explanation: Explanation, seekers: 
   if (told.length === 0) return explanation;
   const remedies = told.flatMap((cause) => remediesOf(cause, world));
   const sentences = told.flatMap((cause) => sentencesOf(known, cause));
-  // What earlier answers can still decide does not wait for the cause to end.
+  // What earlier answers can still decide does not wait for the cause to end. A rule that the protocol has put in
+  // the headline comes first too.
   const canFinish = world.groups.some(
     (nodes) => islandStatus(world, nodes).finishing && servers.some((node) => nodes.includes(node)),
   );
   return {
     ...explanation,
-    summary: joined(canFinish ? [explanation.summary, ...sentences] : [...sentences, explanation.summary], ' '),
+    summary: joined(
+      canFinish || urgentSlot(world) !== null
+        ? [explanation.summary, ...sentences]
+        : [...sentences, explanation.summary],
+      ' ',
+    ),
     remedies: [...new Map(remedies.map((one) => [`${one.action} ${one.node}`, one])).values()],
   };
 }

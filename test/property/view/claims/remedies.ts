@@ -27,6 +27,8 @@ export function checkRemedies(
 ): void {
   const { ledger, cluster } = scene;
   if (seekers.length === 0 || !scene.isSound || ledger.servers.size < cluster.scheduler.servers.length) return;
+  // A server that has yet to start for the first time needs no remedy.
+  if ([...scene.world.nodes.values()].some(({ incarnation }) => incarnation === 0)) return;
   const claims = reasons.flatMap((reason) => reason.claims);
   /** Whether the seekers can proceed. During a change of members, `quantifier` says in which configurations. */
   const proceed = (after: readonly Remedy[], quantifier: 'some' | 'every'): boolean[] =>

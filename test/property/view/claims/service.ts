@@ -199,7 +199,7 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
     });
   const answered = all.filter(({ end }) => end.type === 'return');
   const times = all.flatMap(({ isWrite, at, end }) =>
-    isWrite && (end.type === 'return' || end.at > at) ? { us: end.at - at, open: end.type !== 'return' } : [],
+    isWrite ? { us: end.at - at, open: end.type !== 'return' } : [],
   );
   const waitingAfter = (seq: number) => all.filter((one) => one.seq <= seq && seq < one.end.seq);
   const reliefs = all
