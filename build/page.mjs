@@ -28,7 +28,7 @@ export async function writePageTemplate(file) {
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');
-  const styles = withLatinMono(assets('.css').join('')).replace(/[^\0-~]/gu, (one) => `\\${one.codePointAt(0).toString(16)} `);
+  const styles = withLatinFonts(assets('.css').join('')).replace(/[^\0-~]/gu, (one) => `\\${one.codePointAt(0).toString(16)} `);
   const licences = pageNotices(assets('licenses.md')).replace(/[&<]|[^\0-~]/gu, (one) => `&#${one.codePointAt(0)};`);
   // Without an icon, a browser asks the server for one.
   const icon = readFileSync(join(root, 'build', 'icons', 'icon.svg'), 'base64');
@@ -79,9 +79,12 @@ async function windowBundle() {
   return output;
 }
 
-// The page has a size limit, so other letters in monospace come from the system's font.
-function withLatinMono(css) {
-  return css.replace(/@font-face\{[^}]*JetBrains Mono[^}]*\}/g, (face) => (/unicode-range:U\+(\?\?|0+-0*FF),/i.test(face) ? face : ''));
+// The page has a size limit, so Greek and Cyrillic, and other letters in monospace, come from the system's fonts.
+function withLatinFonts(css) {
+  return css.replace(/@font-face\{[^}]*\}/g, (face) => {
+    const ranges = face.includes('JetBrains Mono') ? /unicode-range:U\+(\?\?|0+-0*FF),/i : /unicode-range:U\+(\?\?,|0+-0*FF,|0*10[02]-)/i;
+    return ranges.test(face) ? face : '';
+  });
 }
 
 // Escapes what HTML's parser would act on or alter. Minified code has it only in strings and regular expressions.

@@ -133,6 +133,8 @@ for (const [screen, width, height, hasTouch] of sample(SCREENS, 0, 1, 2, 3)) {
         await page.getByRole('button', { name: 'Exit' }).tap();
       }
       await openExercise(person, 'find-the-flaw');
+      // The notice of the new branch must have gone, or it would be kept too.
+      await expect(page.locator('.toast')).toHaveCount(0);
       await app.keepToasts();
       await page.keyboard.press('c');
       await expectLaidOut(person, 'a challenge with a notice', [...GOALS, '.toast']);
