@@ -23,11 +23,13 @@ interface Start {
 interface Outlook {
   readonly obstacle: Cause | null;
   readonly leader: NodeId | null;
+  /** Whether the island needs a leader, and is known to have none. */
+  readonly isLeaderless: boolean;
   readonly stallAfter: number;
 }
 
 /** A stall is looked at this often within its stall time, and a long one within its length. */
-const LOOKS = 8;
+const LOOKS = 4;
 const ISLAND = 0;
 const NO_ROUNDS = { highest: -1, count: 0 };
 
@@ -51,7 +53,7 @@ export class CauseWatch {
   private nextLook = 0;
   private thawAt = Infinity;
   private reach: Reach | null;
-  private outlooks = new Map<NodeId | readonly NodeId[], Outlook>();
+  private outlooks: Map<NodeId | readonly NodeId[], Outlook>;
   /** The records of the event that is being read. */
   private news: ServiceRecord[];
 
@@ -62,6 +64,7 @@ export class CauseWatch {
     this.evidence = new Evidence(protocol, from?.evidence);
     this.waits = new Map(from?.waits);
     this.failures = new Map(from?.failures);
+    this.outlooks = new Map(from?.outlooks);
     this.news = [...(from?.news ?? [])];
     // A copy follows a world of its own.
     this.reach = null;
@@ -75,6 +78,7 @@ export class CauseWatch {
   /** Must be called when the servers, their links or their leaders may have changed. */
   refresh(): void {
     this.reach = null;
+    this.outlooks = new Map();
     this.nextLook = 0;
   }
 
@@ -85,7 +89,8 @@ export class CauseWatch {
     else if (this.reach?.world !== world) this.reach = null;
     const reach = this.reach ?? this.survey(new Reach(world, down, erased));
     if (hasThawed) this.restart(event.at, [], reach);
-    if (this.evidence.take(event, reach, this.isFaulty)) this.nextLook = 0;
+    const late = this.evidence.take(event, reach, this.isFaulty);
+    if (late !== null && this.mayChange(late, reach)) this.nextLook = 0;
     if (this.news.length > 0) for (const record of this.news.splice(0)) this.follow(record, reach);
     if (event.at >= this.nextLook) this.look(reach, event.at);
   }
@@ -96,7 +101,6 @@ export class CauseWatch {
       linkFaults.some(({ name, active, latencyMin }) => !latencyMin && settings[name] && active(settings[name]));
     const isCut = world.groups.length + world.cuts.size > 1 || down.length + reach.frozen.length > 0;
     this.isFaulty = isCut || world.holding || [world.network, ...world.links.values()].some(mayLose);
-    this.outlooks = new Map();
     this.thawAt = reach.until;
     return (this.reach = reach);
   }
@@ -107,10 +111,10 @@ export class CauseWatch {
       case 'asked': {
         const { node } = record.request;
         this.waits.set(record.request, this.startOf(node, record.at, reach));
-        if (!this.isFaulty || this.diagnosis.askers.some((one) => one.node === node)) return;
+        if (this.hasCause(node)) return;
         const island = this.islands.find((nodes) => nodes.includes(node))!;
-        const { obstacle, leader } = this.outlookOf(reach, island, node);
-        if (obstacle !== null || (leader === null && this.protocol.leaders)) this.nextLook = 0;
+        const { obstacle, isLeaderless, stallAfter } = this.outlookOf(reach, island, node);
+        this.nextLook = obstacle !== null || isLeaderless ? 0 : Math.min(this.nextLook, record.at + stallAfter);
         return;
       }
       case 'answered':
@@ -119,10 +123,11 @@ export class CauseWatch {
       case 'rejected': {
         const { node } = record.request;
         const hasFailed = record.type === 'rejected' || (record.type === 'abandoned' && record.hasFailed);
+        const hadFailed = this.failures.has(node);
         if (!hasFailed && record.type !== 'refused') this.failures.delete(node);
-        else if (hasFailed && !this.failures.has(node)) this.failures.set(node, this.waits.get(record.request)!);
+        else if (hasFailed && !hadFailed) this.failures.set(node, this.waits.get(record.request)!);
         this.waits.delete(record.request);
-        if (this.diagnosis !== HEALTHY || hasFailed) this.nextLook = 0;
+        if (hasFailed || hadFailed || this.hasCause(node)) this.nextLook = 0;
         return;
       }
       case 'campaign':
@@ -131,12 +136,10 @@ export class CauseWatch {
         if (this.protocol.leaders) evidence.giveUp(record.node, record.at, reach);
         if (record.candidacy !== undefined) {
           const { round } = record.candidacy.rank;
-          const before = evidence.bids.get(record.node);
           evidence.addBid(record.node, record.candidacy, record.at);
-          if (!this.protocol.leaders && before?.slot !== record.candidacy.slot) return;
           if (round > this.rounds.highest) this.rounds = { highest: round, count: this.rounds.count + 1 };
         }
-        this.nextLook = 0;
+        if (this.mayChange(record.node, reach)) this.nextLook = 0;
         return;
       case 'leader':
         this.changedAt = record.at;
@@ -154,6 +157,17 @@ export class CauseWatch {
         this.islands = record.islands.map(({ nodes, clients }) => [...nodes, ...clients]);
         if (record.seq >= 0) this.restart(record.at, record.changes, reach);
     }
+  }
+
+  private hasCause(asker: NodeId): boolean {
+    return this.diagnosis.askers.some(({ node }) => node === asker);
+  }
+
+  /** Whether a server's timeout or campaign can change the diagnosis. Behind an obstacle, it cannot. */
+  private mayChange(node: NodeId, reach: Reach): boolean {
+    const island = this.islands.find((nodes) => nodes.includes(node))!;
+    if (this.protocol.leaders) return this.outlookOf(reach, island, ISLAND).obstacle === null;
+    return this.evidence.hasTrouble(node) && this.outlookOf(reach, island, node).obstacle === null;
   }
 
   /** What went wrong under other faults proves nothing about these. */
@@ -179,24 +193,24 @@ export class CauseWatch {
   }
 
   private look(reach: Reach, now: number): void {
-    const oldest = new Map(this.failures);
-    const waiting = new Set<NodeId>();
-    for (const [{ node }, start] of this.waits) {
-      if (!oldest.has(node)) oldest.set(node, start);
-      waiting.add(node);
-    }
+    const oldest = new Map<NodeId, Start>();
+    for (const [{ node }, start] of this.waits) if (!oldest.has(node)) oldest.set(node, start);
+    const waiting = new Set(oldest.keys());
+    for (const [node, start] of this.failures) oldest.set(node, start);
+    const inOrder = [...oldest].sort(([, a], [, b]) => a.askedAt - b.askedAt);
     this.nextLook = Infinity;
     const askers: AskerCause[] = [];
     const islands: IslandCause[] = [];
     for (const island of this.islands) {
-      const causeOf = (asker: NodeId, start: Start): AskerCause | null => this.judge(reach, island, asker, start, now);
-      const own = [...oldest]
-        .filter(([node]) => island.includes(node) && !reach.down.includes(node))
-        .sort(([, a], [, b]) => a.askedAt - b.askedAt)
-        .flatMap(([node, start]) => causeOf(node, start) ?? []);
-      askers.push(...own.filter(({ node }) => waiting.has(node)));
-      const cause = (own[0] ?? causeOf(ISLAND, this.idle))?.cause;
-      if (cause !== undefined) islands.push({ island, cause });
+      let first: AskerCause | null = null;
+      for (const [node, start] of inOrder) {
+        if (!island.includes(node) || reach.down.includes(node)) continue;
+        const found = this.judge(reach, island, node, start, now);
+        first ??= found;
+        if (found !== null && waiting.has(node)) askers.push(found);
+      }
+      first ??= this.judge(reach, island, ISLAND, this.idle, now);
+      if (first !== null) islands.push({ island, cause: first.cause });
     }
     const next = islands.length === 0 ? HEALTHY : { askers, islands };
     if (next === this.diagnosis || sameJson(next, this.diagnosis)) return;
@@ -205,25 +219,9 @@ export class CauseWatch {
   }
 
   private judge(reach: Reach, island: readonly NodeId[], asker: NodeId, start: Start, now: number): AskerCause | null {
-    const { obstacle, leader, stallAfter } = this.outlookOf(reach, island, asker);
-    const age = now - start.askedAt;
-    const wait = Math.max(age, stallAfter) / LOOKS;
-    this.nextLook = Math.min(this.nextLook, now + (age < stallAfter ? Math.min(wait, stallAfter - age) : wait));
-    const [sent, lost] = this.trafficOf(asker, reach);
-    const traffic = [sent - start.traffic[0], lost - start.traffic[1]] as const;
-    const { unled, changedAt } = this;
-    const waiting = {
-      ...start,
-      asker,
-      island,
-      traffic,
-      leader,
-      unled,
-      changedAt,
-      rounds: this.rounds.count,
-      stallAfter,
-    };
-    const cause = obstacle ?? stallCause(reach, this.evidence, waiting, now);
+    const outlook = this.outlookOf(reach, island, asker);
+    const { obstacle, stallAfter } = outlook;
+    const cause = obstacle ?? this.stallOf(reach, island, asker, start, outlook, now);
     if (cause === null) return null;
     const old = this.diagnosis.askers.find(({ node }) => node === asker);
     const begins = old?.cause.kind === cause.kind ? old.since : now;
@@ -235,6 +233,37 @@ export class CauseWatch {
     };
   }
 
+  private stallOf(
+    reach: Reach,
+    island: readonly NodeId[],
+    asker: NodeId,
+    { askedAt, since, traffic: before }: Start,
+    { leader, isLeaderless, stallAfter }: Outlook,
+    now: number,
+  ): Cause | null {
+    if (asker === ISLAND && !isLeaderless) return null;
+    const age = now - askedAt;
+    const isEarly = age < stallAfter && !isLeaderless;
+    this.nextLook = Math.min(this.nextLook, isEarly ? askedAt + stallAfter : now + Math.max(age, stallAfter) / LOOKS);
+    if (isEarly && !this.evidence.hasTrouble(asker)) return null;
+    const [sent, lost] = this.trafficOf(asker, reach);
+    const traffic = [sent - before[0], lost - before[1]] as const;
+    const { unled, changedAt, rounds } = this;
+    const waiting = {
+      asker,
+      island,
+      askedAt,
+      since,
+      traffic,
+      leader,
+      unled,
+      changedAt,
+      rounds: rounds.count,
+      stallAfter,
+    };
+    return stallCause(reach, this.evidence, waiting, now);
+  }
+
   private outlookOf(reach: Reach, island: readonly NodeId[], asker: NodeId): Outlook {
     const key = asker === ISLAND ? island : asker;
     let outlook = this.outlooks.get(key);
@@ -242,7 +271,9 @@ export class CauseWatch {
       const leads = (node: NodeId): boolean => island.includes(node) && reach.responds(node) && reach.hasQuorum(node);
       const leader = reach.leaders().find(leads) ?? null;
       const obstacle = asker === ISLAND ? obstacleOn(reach, island) : obstacleFor(reach, asker, island);
-      this.outlooks.set(key, (outlook = { obstacle, leader, stallAfter: stallTime(reach, asker, leader) }));
+      const isLeaderless = leader === null && this.protocol.leaders && !reach.face.isOpaque;
+      outlook = { obstacle, leader, isLeaderless, stallAfter: stallTime(reach, asker, leader) };
+      this.outlooks.set(key, outlook);
     }
     return outlook;
   }

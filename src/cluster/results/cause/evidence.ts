@@ -60,14 +60,14 @@ export class Evidence {
   /** The direction of each needed packet in flight. Kept only while something is wrong, since that takes time. */
   readonly #flying: Map<number, number>;
   /** By node and name. */
-  readonly #timers: Map<string, SetTimer>;
-  /** Whether the step that is being read has sent a request, and the key of the timer that it has set. */
+  readonly #timers: Map<string, SetTimer>[];
+  /** Whether the step that is being read has sent a request, and the timer that it has set. */
   #hasAsked: boolean;
-  #set: string | null;
+  #set: Extract<RunEvent, { type: 'setTimer' }> | null;
   /** When the settings last changed. A timer from before then says nothing about the present ones. */
   #settledAt: number;
   /** The timer of the step that is being read. */
-  #firing: (SetTimer & { readonly node: NodeId; readonly name: string }) | null;
+  #firing: (Omit<SetTimer, 'isDeadline'> & { readonly node: NodeId; readonly name: string }) | null;
 
   constructor(protocol: AnyProtocol, from?: Evidence) {
     const { messages } = protocol;
@@ -87,7 +87,7 @@ export class Evidence {
     this.#sent = times(from && from.#sent, 0);
     this.#lost = times(from && from.#lost, 0);
     this.#flying = new Map(from && from.#flying);
-    this.#timers = new Map(from && from.#timers);
+    this.#timers = from ? from.#timers.map((own) => new Map(own)) : [];
     this.#hasAsked = from ? from.#hasAsked : false;
     this.#set = from ? from.#set : null;
     this.#settledAt = from ? from.#settledAt : -1;
@@ -96,13 +96,20 @@ export class Evidence {
 
   /** The messages so far that a node's requests depend on. Those of a client also depend on what the servers exchange. */
   trafficOf(node: NodeId, isAlone: boolean): Traffic {
-    const own = node === BETWEEN_SERVERS || !(isAlone || isClient(node)) ? [] : [node];
-    const at = isAlone ? own : [...own, BETWEEN_SERVERS];
-    return [at.reduce((sum, one) => sum + this.#sent[one]!, 0), at.reduce((sum, one) => sum + this.#lost[one]!, 0)];
+    const hasOwn = isAlone || isClient(node);
+    const sum = (counts: readonly number[]): number =>
+      (hasOwn ? counts[node]! : 0) + (isAlone ? 0 : counts[BETWEEN_SERVERS]!);
+    return [sum(this.#sent), sum(this.#lost)];
   }
 
-  /** @returns whether there is new evidence that may be told at once */
-  take(event: RunEvent, reach: Reach, isFaulty: boolean): boolean {
+  /** Whether a proposer has given up or been overtaken more than once, so that a cause may show before it stalls. */
+  hasTrouble(node: NodeId): boolean {
+    const isTwice = (all: ReadonlyMap<NodeId, Expiries>): boolean => (all.get(node)?.before ?? -1) >= 0;
+    return (this.bids.get(node)?.overtaken ?? 0) > 1 || isTwice(this.expiries) || isTwice(this.hasty);
+  }
+
+  /** @returns the proposer that the event has made give up, if any */
+  take(event: RunEvent, reach: Reach, isFaulty: boolean): NodeId | null {
     if (isStep(event.type)) {
       this.#firing = this.#set = null;
       this.#hasAsked = false;
@@ -110,35 +117,40 @@ export class Evidence {
     switch (event.type) {
       case 'send': {
         const { node, to, kind } = event;
-        if (!this.#isNeeded[kind] || to === node) return false;
+        if (!this.#isNeeded[kind] || to === node) return null;
         if (this.#isRequest[kind] && !this.#hasAsked) this.#onRequest();
         this.#count(this.#sent, node, to);
-        if (!isFaulty) return false;
+        if (!isFaulty) return null;
         this.#flying.set(event.packet, directionKey(node, to));
-        if (!reach.responds(to) || !reach.talks(node, to, true))
-          [this.strayedAt[node], this.strayedTo[node]] = [event.at, to];
-        return false;
+        if (reach.isAnsweredBy(node, to)) return null;
+        this.strayedAt[node] = event.at;
+        this.strayedTo[node] = to;
+        return null;
       }
       case 'deliver':
         if (this.#flying.size > 0) this.#flying.delete(event.packet);
-        return false;
+        return null;
       case 'resent':
       case 'waiting':
       case 'lost':
         this.#onMishap(event, reach);
-        return false;
+        return null;
       case 'setTimer':
-        if (isClient(event.node)) return false;
-        this.#set = event.node + ' ' + event.name;
-        this.#timers.set(this.#set, { at: event.at, after: event.due - event.at, isDeadline: this.#hasAsked });
-        return false;
+        if (isClient(event.node)) return null;
+        this.#set = event;
+        this.#timersOf(event.node).set(event.name, {
+          at: event.at,
+          after: event.due - event.at,
+          isDeadline: this.#hasAsked,
+        });
+        return null;
       case 'cancelTimer':
-        this.#timers.delete(event.node + ' ' + event.name);
-        return false;
+        this.#timersOf(event.node).delete(event.name);
+        return null;
       case 'timer':
         return this.#onTimer(event, reach);
       default:
-        return false;
+        return null;
     }
   }
 
@@ -195,25 +207,27 @@ export class Evidence {
     });
   }
 
-  #onRequest(): void {
-    this.#hasAsked = true;
-    const timer = this.#set === null ? undefined : this.#timers.get(this.#set);
-    if (timer !== undefined) this.#timers.set(this.#set!, { ...timer, isDeadline: true });
+  #timersOf(node: NodeId): Map<string, SetTimer> {
+    return (this.#timers[node] ??= new Map());
   }
 
-  #onTimer({ node, name, at }: Extract<RunEvent, { type: 'timer' }>, reach: Reach): boolean {
-    const timer = this.#timers.get(node + ' ' + name);
-    if (timer === undefined) return false;
-    this.#timers.delete(node + ' ' + name);
-    this.#firing = { ...timer, node, name };
-    if (this.#protocol.leaders) return false;
-    if (!timer.isDeadline) {
-      this.#firing = null;
-      return false;
-    }
+  #onRequest(): void {
+    this.#hasAsked = true;
+    if (this.#set === null) return;
+    const { node, name, at, due } = this.#set;
+    this.#timersOf(node).set(name, { at, after: due - at, isDeadline: true });
+  }
+
+  #onTimer({ node, name, at }: Extract<RunEvent, { type: 'timer' }>, reach: Reach): NodeId | null {
+    const timer = this.#timersOf(node).get(name);
+    if (timer === undefined) return null;
+    this.#timersOf(node).delete(name);
+    if (!this.#protocol.leaders && !timer.isDeadline) return null;
+    this.#firing = { node, name, at: timer.at, after: timer.after };
+    if (this.#protocol.leaders) return null;
     this.deadlines.set(node, timer.after);
     this.giveUp(node, at, reach);
-    return true;
+    return node;
   }
 
   #onMishap(event: Extract<RunEvent, { type: 'lost' | 'waiting' | 'resent' }>, reach: Reach): void {

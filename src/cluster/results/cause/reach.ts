@@ -35,6 +35,9 @@ export class Reach {
   readonly down: Nodes;
   readonly learners: Nodes;
   readonly #erased: ErasedServers;
+  /** Answers that are asked for at every packet or timeout, by direction, and by node and quantile. */
+  readonly #answered: boolean[] = [];
+  readonly #trips = new Map<number, number>();
 
   /** @param down the nodes that have crashed, unlike those that have yet to start */
   constructor(world: World, down: Nodes, erased: ErasedServers) {
@@ -71,6 +74,11 @@ export class Reach {
 
   talks(a: NodeId, b: NodeId, isLossless = false): boolean {
     return this.sends(a, b, isLossless) && this.sends(b, a, isLossless);
+  }
+
+  /** Whether `to` runs, and no cut is between the two. */
+  isAnsweredBy(from: NodeId, to: NodeId): boolean {
+    return (this.#answered[directionKey(from, to)] ??= this.responds(to) && this.talks(from, to, true));
   }
 
   /** The voters that would answer a node. */
@@ -133,6 +141,12 @@ export class Reach {
 
   /** The time in which the nearest quorum answers a node, µs. Without one, the time that it would take. */
   quorumTrip(node: NodeId, quantile: number): number {
+    const key = node + quantile;
+    if (!this.#trips.has(key)) this.#trips.set(key, this.#quorumTrip(node, quantile));
+    return this.#trips.get(key)!;
+  }
+
+  #quorumTrip(node: NodeId, quantile: number): number {
     const answers = this.hasQuorum(node) ? this.answering(node) : () => true;
     const trips = new Map(this.servers.filter(answers).map((one) => [one, this.roundTrip(node, one, quantile)]));
     const sorted = [...new Set(trips.values())].sort((a, b) => a - b);
