@@ -8,7 +8,18 @@ import { median, type BenchRow } from './row.ts';
 
 const SECOND = 1_000_000;
 const REPEATS = 7;
+
+// One switch, because replacing the methods for each run would make the compiler start again.
+let isOn = true;
 const { take, hear } = CauseWatch.prototype;
+Object.assign(CauseWatch.prototype, {
+  take(event, world, down, erased) {
+    if (isOn) take.call(this, event, world, down, erased);
+  },
+  hear(record) {
+    if (isOn) hear.call(this, record);
+  },
+});
 
 /** A run that is split and healed every `every` seconds, at a loss of 10 %. */
 function headerOf(protocol: string, seconds: number, every: number) {
@@ -32,7 +43,7 @@ function headerOf(protocol: string, seconds: number, every: number) {
 /** The CPU time of playing and measuring a run, ms. */
 function cpuMs(protocol: string, seconds: number, every: number, isDiagnosed: boolean): number {
   const header = headerOf(protocol, seconds, every);
-  Object.assign(CauseWatch.prototype, isDiagnosed ? { take, hear } : { take() {}, hear() {} });
+  isOn = isDiagnosed;
   const begin = process.cpuUsage();
   const cluster = new InlineCluster(header);
   const measures = new Measures(header);
@@ -43,12 +54,14 @@ function cpuMs(protocol: string, seconds: number, every: number, isDiagnosed: bo
   }
   measures.periods(cluster.now);
   const { user, system } = process.cpuUsage(begin);
-  Object.assign(CauseWatch.prototype, { take, hear });
   return (user + system) / 1000;
 }
 
 /** Measures two things in turn, and returns their medians. */
 function inTurn(one: () => number, other: () => number): [number, number] {
+  // The first pair only warms up the compiler.
+  one();
+  other();
   const pairs = Array.from({ length: REPEATS }, () => [one(), other()]);
   return [median(pairs.map(([first]) => first)), median(pairs.map(([, second]) => second))];
 }

@@ -64,9 +64,9 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     const missesSome = [...states.values()].some((state) => OUT_OF_REACH.has(state));
     const isCurrent = awaited === undefined && leadingOf(world, shown.node) !== 'deposed';
     const chance = attempt.bid && cluster.chance(attempt.bid);
-    const enough = missesSome && isCurrent && chance?.state === 'open' ? enoughFor(known, shown.node, answered) : null;
-    canFinish ||=
-      isCurrent && chance?.state === 'open' && causeAmong(known.causes ?? [], [shown.node])?.kind === 'no-quorum';
+    const quorum = isCurrent && chance?.state === 'open' ? enoughFor(known, shown.node, answered) : null;
+    const enough = missesSome ? quorum : null;
+    canFinish ||= quorum !== null && causeAmong(known.causes ?? [], [shown.node])?.kind === 'no-quorum';
     const verdict =
       chance?.state === 'beaten'
         ? isBeaten(chance, face)

@@ -198,9 +198,11 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
       };
     });
   const answered = all.filter(({ end }) => end.type === 'return');
-  const times = all.flatMap(({ isWrite, at, end }) =>
+  const sofar = all.flatMap(({ isWrite, at, end }) =>
     isWrite ? { us: end.at - at, open: end.type !== 'return' } : [],
   );
+  // Writes that have not waited yet, as By hand, have no time by themselves. In a bound, they count.
+  const times = sofar.some(({ us, open }) => us > 0 || !open) ? sofar : [];
   const waitingAfter = (seq: number) => all.filter((one) => one.seq <= seq && seq < one.end.seq);
   const reliefs = all
     .filter(({ isWrite, end }) => {
