@@ -202,7 +202,18 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
     isWrite ? { us: end.at - at, open: end.type !== 'return' } : [],
   );
   // Writes that have not waited yet, as By hand, have no time by themselves. In a bound, they count.
-  const times = sofar.some(({ us, open }) => us > 0 || !open) ? sofar : [];
+  const quantile = (share: number) => {
+    const estimate = survivalQuantile(
+      sofar.filter(({ us, open }) => us > 0 || !open),
+      share,
+    );
+    return estimate?.open
+      ? survivalQuantile(
+          sofar.map(({ us }) => ({ us, open: true })),
+          share,
+        )
+      : estimate;
+  };
   const waitingAfter = (seq: number) => all.filter((one) => one.seq <= seq && seq < one.end.seq);
   const reliefs = all
     .filter(({ isWrite, end }) => {
@@ -220,9 +231,9 @@ function operationNumbers(events: readonly RunEvent[], now: number) {
   return {
     answered: answered.length,
     unfinished: all.length - answered.length,
-    latency: survivalQuantile(times, 0.5),
-    slowest: survivalQuantile(times, 1),
-    wait: survivalQuantile(times, 0.5),
+    latency: quantile(0.5),
+    slowest: quantile(1),
+    wait: quantile(0.5),
     outage: Math.max(0, ...waits),
   };
 }
