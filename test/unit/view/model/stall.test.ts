@@ -140,6 +140,7 @@ describe('every view words the same cause', () => {
       /^The leader, n\d, cannot hear n\d and n\d\. Its heartbeats still arrive, so no other leader/,
     );
     expect(all.rows[0]).toMatch(/^n\d cannot hear n\d and n\d$/);
+    expect(all.captions).toEqual(all.rows);
   });
 
   it('one fast clock that outbids every candidate is a timeout', () => {
