@@ -286,7 +286,7 @@ export interface World {
   byHand: boolean;
   /** The events that entered By hand, each with the number of the one that left it. Replaced rather than mutated. */
   handSpans: readonly (EventPlace & { readonly end: number | null })[];
-  /** The nodes sent the packets up to this number as they started, before the first step of a trace. */
+  /** The number of the last packet that a node sent while starting. A trace does not count these as waiting. */
   openingPackets: number;
   /** Every step played By hand so far. The array is replaced rather than mutated. */
   steps: readonly PlayedStep[];

@@ -23,7 +23,7 @@ const NO_CARGO: Cargo = {};
 /** For what has no value and no term. */
 export const NEUTRAL_INK = '--text-3';
 
-/** The distances of the slots on which a slot's colours depend. */
+/** A slot's colours depend on its neighbours, at these offsets. */
 const NEAR = [-2, -1, 1, 2];
 const inksOfSlots = new WeakMap<readonly string[], { near: readonly unknown[]; inks: ReadonlyMap<string, string> }>();
 

@@ -297,7 +297,10 @@ export function repliesTo(
   return joined(clauses, '; ');
 }
 
-/** Returns the earliest undecided slot that a node works on, or else the latest; without one, the slot in focus. */
+/**
+ * Returns the slot whose wait *Why?* explains: the earliest undecided one that a node works on. If all of those are
+ * decided, it is the latest of them, and if no node works on any, the slot in focus.
+ */
 export function waitingSlot(world: World): number {
   const { trying } = faceIn(world);
   const views = [...world.nodes.values()].flatMap(({ up, view }) => (up ? (view?.slots ?? []) : []));
