@@ -1,4 +1,4 @@
-import { tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
 
 /** Returns a period's sentences, with those that unfold on a click. */
 export function wholeStory(...args: Parameters<typeof tellPeriod>): string[] {

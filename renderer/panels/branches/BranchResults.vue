@@ -2,7 +2,7 @@
 /** One branch's *Results* in a comparison, from the period `first` on. */
 import { computed } from 'vue';
 import type { BranchResults } from '#cluster/replay/timeline.ts';
-import { periodLines, type PeriodColumn } from '#cluster/results/period-table.ts';
+import { periodLines, type PeriodColumn } from '#view/results/period-table.ts';
 import { useRun } from '../../stores/run.ts';
 import PeriodTable from '../results/PeriodTable.vue';
 

@@ -2,7 +2,7 @@
 /** Compares two branches: their *Results* side by side, then their state and chosen values at one time. */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Comparison } from '#cluster/replay/timeline.ts';
-import { periodColumns } from '#cluster/results/period-table.ts';
+import { periodColumns } from '#view/results/period-table.ts';
 import { momentText } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import { plural } from '#util/plural.ts';

@@ -2,7 +2,7 @@
 /** The figures and charts of the whole run, up to the displayed moment. */
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, shallowRef, watch } from 'vue';
-import { serviceFacts } from '#cluster/results/text.ts';
+import { serviceFacts } from '#view/results/service-text.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
 import { serviceSvg } from '#view/chart/service-svg.ts';
 import { runCaption } from '#view/text/results-report.ts';

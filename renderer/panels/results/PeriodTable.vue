@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A row for each island of each period, for *Results* and for comparisons. The slot is the caption. */
 import { computed } from 'vue';
-import type { PeriodColumn, PeriodLine } from '#cluster/results/period-table.ts';
+import type { PeriodColumn, PeriodLine } from '#view/results/period-table.ts';
 import NodeText from '../../components/NodeText.vue';
 import { isTouch } from '../../lib/pointer.ts';
 

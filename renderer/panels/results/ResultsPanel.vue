@@ -2,7 +2,7 @@
 /** What each act did, up to the shown moment: as a table by period and island, or as charts. */
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, onUnmounted, ref, watch } from 'vue';
-import { periodsCsv } from '#cluster/results/period-json.ts';
+import { periodsCsv } from '#view/results/period-json.ts';
 import { resultsForClipboard } from '#view/text/results-report.ts';
 import { useFindable } from '../../actions/findable.ts';
 import ActionButton from '../../components/ActionButton.vue';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The periods of the run, up to the shown moment. */
 import { computed } from 'vue';
-import { periodColumns, periodLines } from '#cluster/results/period-table.ts';
+import { periodColumns, periodLines } from '#view/results/period-table.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTimeline } from '../../stores/timeline.ts';

@@ -2,7 +2,7 @@
 /** One period of the story: its heading, its sentences, and on a click its lines. */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { isVerdict } from '#view/model/node-log/brief-line.ts';
 import { shownText } from '#view/model/withheld.ts';

@@ -1,11 +1,8 @@
-/** Finds and words what a restart has cost a server, where the period's title does not show it. */
+/** Finds what a restart has cost a server, where the period's title does not show it. */
 import type { RunEvent } from '../events/events.ts';
 import type { World } from '../world/world.ts';
 import { ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
-import { nodeList } from '#protocols/kit/face/listing.ts';
 import { isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
-import { groupBy } from '#util/group-by.ts';
-import { plural } from '#util/plural.ts';
 import type { DiskLoss } from './period.ts';
 
 /** @param world the state after the start */
@@ -21,16 +18,4 @@ export function diskLossOf(
   const isVoteless = isEmptied && rejoins && !world.nonVoting.includes(node);
   const saves = disk === 'erased' ? 0 : (lost?.synced ?? 0);
   return isVoteless || saves > 0 ? { node, saves, isVoteless } : null;
-}
-
-/** `n3 came back empty, and so without a vote.` Servers that fared alike share a sentence. */
-export function diskLossSentences(losses: readonly DiskLoss[]): string[] {
-  const groups = groupBy(losses, ({ saves, isVoteless }) => `${saves > 0} ${isVoteless}`);
-  return [...groups.values()].map((alike) => {
-    const [{ saves, isVoteless }] = alike as [DiskLoss];
-    const who = nodeList(alike.map(({ node }) => node));
-    const [what, disk] = alike.length === 1 ? [plural(saves, 'save'), 'its disk'] : ['saves', 'their disks'];
-    if (!isVoteless) return `${who} came back without ${what} that ${disk} had reported as synced.`;
-    return `${who} came back empty, and so without a vote${saves > 0 ? `: ${disk} had lied about every sync` : ''}.`;
-  });
 }

@@ -1,5 +1,4 @@
 import { countUpTo, partitionPoint } from '#util/bisect.ts';
-import { latencyText } from '#util/format.ts';
 
 const EXACT_MAX = 1_000_000;
 /** Beyond EXACT_MAX samples, values are rounded to this many significant digits and counted. */
@@ -14,13 +13,6 @@ export interface Estimate {
   readonly us: number;
   /** Whether `us` is only a lower bound. */
   readonly open: boolean;
-}
-
-/** `2.3 s`, or `over 12 s` for a bound, which is rounded down so that it stays true. */
-export function estimateText({ us, open }: Estimate): string {
-  if (!open) return latencyText(us);
-  const unit = us >= 100_000_000 ? 1_000_000 : 10 ** Math.max(0, String(Math.floor(us)).length - 3);
-  return `over ${latencyText(Math.floor(us / unit) * unit)}`;
 }
 
 export class Latencies {

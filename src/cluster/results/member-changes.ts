@@ -1,7 +1,6 @@
 /** Follows the changes of members that have been asked for, and have not happened yet. */
 import type { RunEvent } from '../events/events.ts';
 import type { World } from '../world/world.ts';
-import { nodeList } from '#protocols/kit/face/listing.ts';
 import { sameJson } from '#util/json.ts';
 import type { MemberChanges } from './period.ts';
 
@@ -16,15 +15,4 @@ export function memberChangesAfter(old: MemberChanges | null, event: RunEvent, w
   const next = { joining, leaving: [...world.retiring.keys()] };
   if (joining.length + next.leaving.length === 0) return null;
   return sameJson(old, next) ? old : next;
-}
-
-/** `n5 has not become a member, and the removal of n3 is still waiting` */
-export function memberChangesText({ joining, leaving }: MemberChanges, isCurrent: boolean): string {
-  const have = !isCurrent ? 'had' : joining.length === 1 ? 'has' : 'have';
-  return [
-    ...(joining.length > 0
-      ? [`${nodeList(joining)} ${have} not become ${joining.length === 1 ? 'a member' : 'members'}`]
-      : []),
-    ...(leaving.length > 0 ? [`the removal of ${nodeList(leaving)} ${isCurrent ? 'is' : 'was'} still waiting`] : []),
-  ].join(', and ');
 }

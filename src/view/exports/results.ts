@@ -1,6 +1,6 @@
 import { periodsOf } from '#cluster/results/account.ts';
-import { periodsCsv } from '#cluster/results/period-json.ts';
-import { periodsMarkdown } from '#cluster/results/period-table.ts';
+import { periodsCsv } from '../results/period-json.ts';
+import { periodsMarkdown } from '../results/period-table.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
 import { applyEvent, forkWorld } from '#cluster/world/world.ts';

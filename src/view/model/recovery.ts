@@ -1,10 +1,5 @@
 /** What the headline says after a fault has ended: who adopts a value, who catches up, and which values lost. */
-import {
-  catchUpSentences,
-  discardSentences,
-  givenUpSentences,
-  loserSentence,
-} from '#cluster/results/story/recovery.ts';
+import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '../results/story/recovery.ts';
 import type { CatchUp, IslandRow, Period } from '#cluster/results/period.ts';
 import type { World } from '#cluster/world/world.ts';
 import { joined, type Statement } from '#protocols/kit/face/claim.ts';

@@ -1,5 +1,5 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
-import { causeBrief } from '#cluster/results/cause/cause-text.ts';
+import { causeBrief } from '../results/cause-text.ts';
 import type { Cause } from '#cluster/results/cause/cause.ts';
 import type { World } from '#cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';

@@ -1,5 +1,5 @@
 /** Words the diagnosis (cluster/results/cause) for the headline and the islands' captions. */
-import { causeBrief, causeClause, roundsText } from '#cluster/results/cause/cause-text.ts';
+import { causeBrief, causeClause, roundsText } from '../results/cause-text.ts';
 import { FAILING_FROM, type Cause, type IslandCause } from '#cluster/results/cause/cause.ts';
 import { obstacleOn } from '#cluster/results/cause/obstacles.ts';
 import { Reach } from '#cluster/results/cause/reach.ts';

@@ -1,5 +1,5 @@
 /** The table of periods for a document: captioned, as HTML and as Markdown. */
-import { markdownText, periodsMarkdown, periodTexts } from '#cluster/results/period-table.ts';
+import { markdownText, periodsMarkdown, periodTexts } from '../results/period-table.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { settingTexts } from '#cluster/results/setting-changes.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';

@@ -13,7 +13,7 @@ import { useFuture } from '#renderer/stores/future.ts';
 import { usePanes } from '#renderer/stores/panes.ts';
 import { usePeriods } from '#renderer/stores/periods.ts';
 import { protocols } from '#protocols/kits.ts';
-import { estimateText } from '#cluster/results/latencies.ts';
+import { estimateText } from '#view/results/service-text.ts';
 import { latencyText } from '#util/format.ts';
 import { inProcess } from '#test/released/in-process.ts';
 import { runOf } from '#test/support/scenarios.ts';

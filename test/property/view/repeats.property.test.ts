@@ -1,7 +1,7 @@
 /** A client's retries, in runs whose leaders are cut off again and again. */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
 import { applyOperation, createDatabase } from '#protocols/log-service/database/database.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';

@@ -198,7 +198,7 @@ export const service: RuleTable = {
     {
       rule: 'a bound is the quantile of the times so far',
       edit: ['this.bound(share, waiting)', 'this.bound(1, waiting)'],
-      test: ['unit/cluster/results/period-table.test.ts', 'a median is bounded by the median of the waits'],
+      test: ['unit/view/results/period-table.test.ts', 'a median is bounded by the median of the waits'],
     },
   ],
   'src/cluster/results/requests.ts': [

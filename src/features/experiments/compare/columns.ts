@@ -1,7 +1,8 @@
 import { latencyText } from '#util/format.ts';
 import type { Measured } from './measured.ts';
 import { latencyIn, P99_SAMPLES_MIN } from '#cluster/results/summary.ts';
-import { estimateText, type Estimate } from '#cluster/results/latencies.ts';
+import type { Estimate } from '#cluster/results/latencies.ts';
+import { estimateText } from '#view/results/service-text.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';

@@ -1,5 +1,6 @@
-import { NO_FIGURE } from '#cluster/results/period-fields.ts';
-import { momentTexts, periodColumns, periodLines } from '#cluster/results/period-table.ts';
+import { NO_FIGURE } from '#view/results/period-fields.ts';
+import { momentTexts } from '#cluster/results/period-moments.ts';
+import { periodColumns, periodLines } from '#view/results/period-table.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { groupBy } from '#util/group-by.ts';

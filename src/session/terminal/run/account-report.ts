@@ -1,5 +1,5 @@
 import { Account } from '#cluster/results/account.ts';
-import { periodsJson } from '#cluster/results/period-json.ts';
+import { periodsJson } from '#view/results/period-json.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
 import { ServiceTally } from '#cluster/results/summary.ts';
 import type { RunEvent } from '#cluster/events/events.ts';

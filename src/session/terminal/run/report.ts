@@ -41,7 +41,7 @@ import { slotWord } from '#view/model/words.ts';
 import type { ReportPart } from '../options/shared.ts';
 import { AccountReport } from './account-report.ts';
 import { listedSlots } from './listed-slots.ts';
-import { serviceFacts } from '#cluster/results/text.ts';
+import { serviceFacts } from '#view/results/service-text.ts';
 import { realityOf } from '#cluster/checks/reality/verdict.ts';
 import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-table.ts';
 import { logRulesOf } from './log-table.ts';

@@ -1,6 +1,7 @@
 /** Lays out the table of periods for a terminal. */
-import { longestWait } from '#cluster/results/period-fields.ts';
-import { momentTexts, periodColumns, periodLines, type PeriodLine } from '#cluster/results/period-table.ts';
+import { longestWait } from '#view/results/period-fields.ts';
+import { momentTexts } from '#cluster/results/period-moments.ts';
+import { periodColumns, periodLines, type PeriodLine } from '#view/results/period-table.ts';
 import type { IslandRow, Period } from '#cluster/results/period.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';

@@ -1,6 +1,6 @@
 import type { Account } from '#cluster/results/account.ts';
-import { tellPeriod } from '#cluster/results/period-story.ts';
-import { momentTexts } from '#cluster/results/period-table.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
+import { momentTexts } from '#cluster/results/period-moments.ts';
 import type { Period } from '#cluster/results/period.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { columnsOf } from '#util/graphemes.ts';

@@ -1,5 +1,5 @@
 /** Opens an explanation with the diagnosis, and offers its remedies. */
-import { causeDetails } from '#cluster/results/cause/cause-text.ts';
+import { causeDetails } from '../../results/cause-text.ts';
 import type { Cause } from '#cluster/results/cause/cause.ts';
 import { lackOf } from '#cluster/results/cause/obstacles.ts';
 import { Reach } from '#cluster/results/cause/reach.ts';

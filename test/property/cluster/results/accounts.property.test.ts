@@ -5,9 +5,9 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '#entry/library/run-scenario.ts';
-import { periodsJson } from '#cluster/results/period-json.ts';
+import { periodsJson } from '#view/results/period-json.ts';
 import { wholeStory } from '#test/support/whole-story.ts';
-import { periodColumns, periodLines } from '#cluster/results/period-table.ts';
+import { periodColumns, periodLines } from '#view/results/period-table.ts';
 import { measureRun } from '#features/experiments/compare/run/repeat.ts';
 import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';

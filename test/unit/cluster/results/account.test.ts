@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { estimateText, Latencies } from '#cluster/results/latencies.ts';
+import { Latencies } from '#cluster/results/latencies.ts';
+import { estimateText } from '#view/results/service-text.ts';
 import { survivalQuantile } from '#test/support/survival.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';

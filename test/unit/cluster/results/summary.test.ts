@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ServiceRecord } from '#cluster/results/service-log.ts';
 import { P99_SAMPLES_MIN, serviceOf } from '#cluster/results/summary.ts';
-import { serviceFacts } from '#cluster/results/text.ts';
+import { serviceFacts } from '#view/results/service-text.ts';
 
 const END = 1000;
 

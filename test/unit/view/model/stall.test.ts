@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { causeBrief } from '#cluster/results/cause/cause-text.ts';
+import { causeBrief } from '#view/results/cause-text.ts';
 import { fittedConfig } from '#cluster/setup/fit-timers.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';

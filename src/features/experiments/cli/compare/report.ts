@@ -1,4 +1,4 @@
-import { periodsJson } from '#cluster/results/period-json.ts';
+import { periodsJson } from '#view/results/period-json.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import { expect, test } from 'vitest';
 import { seriesOf } from '#cluster/results/series.ts';
-import { serviceFacts } from '#cluster/results/text.ts';
+import { serviceFacts } from '#view/results/service-text.ts';
 import { aborts, columnNamed } from '#features/experiments/compare/columns.ts';
 import { mergedPeriods } from '#features/experiments/compare/periods.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';

@@ -2,7 +2,7 @@
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { csvOf } from '#util/csv.ts';
 import { ROW_FIELDS, type RowField } from './period-fields.ts';
-import type { IslandRow, Period } from './period.ts';
+import type { IslandRow, Period } from '#cluster/results/period.ts';
 
 type RowJson = { readonly [name in keyof typeof ROW_FIELDS]: ReturnType<(typeof ROW_FIELDS)[name]['json']> };
 

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
-import { periodsCsv } from '#cluster/results/period-json.ts';
-import { periodsMarkdown, periodTexts } from '#cluster/results/period-table.ts';
+import { periodsCsv } from '#view/results/period-json.ts';
+import { periodsMarkdown, periodTexts } from '#view/results/period-table.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { exported } from '#test/support/exported.ts';
 import { withNames } from '#util/names.ts';
 import { resultsHtml, runCaption } from '#view/text/results-report.ts';
-import { periodsIn, split, type Timed } from './periods.ts';
+import { periodsIn, split, type Timed } from '#test/unit/cluster/results/periods.ts';
 
 const paxos = protocolNamed('paxos');
 const propose = (node: number, value: string, slot = 1) => ({ type: 'propose', node, value, slot });

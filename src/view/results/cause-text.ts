@@ -5,7 +5,7 @@ import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.t
 import { faceOf } from '#protocols/kits.ts';
 import { latencyText } from '#util/format.ts';
 import { plural, pluralOf } from '#util/plural.ts';
-import { FAILING_FROM, type Cause } from './cause.ts';
+import { FAILING_FROM, type Cause } from '#cluster/results/cause/cause.ts';
 
 type Nodes = readonly NodeId[];
 

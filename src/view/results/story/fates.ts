@@ -4,7 +4,7 @@ import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import type { Fate, IslandRow, Sample, ToldRequest } from '../period.ts';
+import type { Fate, IslandRow, Sample, ToldRequest } from '#cluster/results/period.ts';
 import { after, be, facts, have, valueText, was, type Fact, type Telling } from './words.ts';
 
 /** Up to this many requests of one fate are named. */

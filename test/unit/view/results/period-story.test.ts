@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { wholeStory } from '#test/support/whole-story.ts';
-import { periodColumns, periodsMarkdown } from '#cluster/results/period-table.ts';
+import { periodColumns, periodsMarkdown } from '#view/results/period-table.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { finish } from '#cluster/inline/replay.ts';

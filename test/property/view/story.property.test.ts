@@ -1,6 +1,6 @@
 /** A period has at most three sentences, and what they say is true by a count from the exported events. */
 import { describe, expect, it } from 'vitest';
-import { tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
 import { protocols } from '#protocols/kits.ts';
 import { createRandom, nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';

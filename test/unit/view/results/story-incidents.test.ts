@@ -1,10 +1,10 @@
 /** Incidents whose stories once misled. */
 import { expect, it } from 'vitest';
-import { tellPeriod } from '#cluster/results/period-story.ts';
+import { tellPeriod } from '#view/results/period-story.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { reported } from '#test/support/reported.ts';
 import { libraryRun, played } from '#test/support/scenarios.ts';
-import { periodsIn, split, type Timed } from './periods.ts';
+import { periodsIn, split, type Timed } from '#test/unit/cluster/results/periods.ts';
 
 const LOGS = ['raft', 'multipaxos', 'zab'];
 const flat = (text: string) => text.replaceAll(/\s+/g, ' ');

@@ -6,10 +6,10 @@ import { nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.t
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
-import { causeBrief } from './cause/cause-text.ts';
-import { estimateText } from './latencies.ts';
+import { causeBrief } from './cause-text.ts';
+import { estimateText } from './service-text.ts';
 import { SELF_NOMINATION } from './story/words.ts';
-import type { IslandRow, Period } from './period.ts';
+import type { IslandRow, Period } from '#cluster/results/period.ts';
 
 export interface PeriodCell {
   readonly text: string;

@@ -4,10 +4,10 @@ import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
+import { groupBy } from '#util/group-by.ts';
 import { sameJson } from '#util/json.ts';
 import { plural } from '#util/plural.ts';
-import { diskLossSentences } from '../disk-loss.ts';
-import type { CatchUp, IslandRow } from '../period.ts';
+import type { CatchUp, DiskLoss, IslandRow } from '#cluster/results/period.ts';
 import { facts, NAMED_MAX, quoted, valuesText, valueText, was, type Fact, type Telling } from './words.ts';
 
 /** Of a program's many lost values, this many are named in any case. */
@@ -130,4 +130,16 @@ function behindSentence({ behind }: IslandRow, { protocol, isCurrent }: Telling)
   const upTo = behind.some(({ count }) => count < most) ? 'up to ' : '';
   const verb = isCurrent ? (behind.length === 1 ? 'is' : 'are') : 'ended';
   return `${nodeList(behind.map(({ node }) => node))} ${verb} ${upTo}${plural(most, decisionNoun(protocol))} behind.`;
+}
+
+/** `n3 came back empty, and so without a vote.` Servers that fared alike share a sentence. */
+function diskLossSentences(losses: readonly DiskLoss[]): string[] {
+  const groups = groupBy(losses, ({ saves, isVoteless }) => `${saves > 0} ${isVoteless}`);
+  return [...groups.values()].map((alike) => {
+    const [{ saves, isVoteless }] = alike as [DiskLoss];
+    const who = nodeList(alike.map(({ node }) => node));
+    const [what, disk] = alike.length === 1 ? [plural(saves, 'save'), 'its disk'] : ['saves', 'their disks'];
+    if (!isVoteless) return `${who} came back without ${what} that ${disk} had reported as synced.`;
+    return `${who} came back empty, and so without a vote${saves > 0 ? `: ${disk} had lied about every sync` : ''}.`;
+  });
 }

@@ -2,12 +2,12 @@
  * Tells a period in at most three sentences, for *Story* and the terminal: what was decided, who waited and why, and what
  * was lost or caught up. A sentence about servers stays within one island.
  */
-import { breachSentence } from '../world/violations.ts';
+import { breachSentence } from '#cluster/world/violations.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import { memberChangesText } from './member-changes.ts';
-import type { Period } from './period.ts';
+import { memberChangesText } from './service-text.ts';
+import type { Period } from '#cluster/results/period.ts';
 import { decisionFacts } from './story/decisions.ts';
 import { fateFacts, ownFact } from './story/fates.ts';
 import { recoveryFacts } from './story/recovery.ts';

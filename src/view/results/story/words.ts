@@ -6,7 +6,7 @@ import { latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
-import type { Period, Sample, ToldRequest, ToldValue } from '../period.ts';
+import type { Period, Sample, ToldRequest, ToldValue } from '#cluster/results/period.ts';
 
 /** Up to this many values are named. Of more, only the user's are. */
 export const NAMED_MAX = 4;

@@ -2,10 +2,11 @@
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { latencyText, momentText } from '#util/format.ts';
+import { latencyText } from '#util/format.ts';
+import { momentTexts } from '#cluster/results/period-moments.ts';
 import { longestWait, namesText, ROW_FIELDS, type PeriodCell, type PeriodColumn } from './period-fields.ts';
 import { quorumWords } from './story/words.ts';
-import type { IslandRow, Period } from './period.ts';
+import type { IslandRow, Period } from '#cluster/results/period.ts';
 
 export type { PeriodColumn };
 
@@ -103,17 +104,6 @@ function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyP
   ]
     .filter(Boolean)
     .join('; ');
-}
-
-/** Formats the periods' starts, such as `0:09`, with as few decimals as tell them apart. By hand, they are empty. */
-export function momentTexts(periods: readonly Pick<Period, 'from' | 'isByHand'>[], decimalsMin = 0): string[] {
-  const tellsApart = (unit: number): boolean =>
-    periods.every(
-      ({ from }, i) =>
-        i === 0 || from === periods[i - 1]!.from || Math.floor(from / unit) > Math.floor(periods[i - 1]!.from / unit),
-    );
-  const decimals = tellsApart(1_000_000) ? 0 : tellsApart(100_000) ? 1 : 3;
-  return periods.map(({ from, isByHand }) => (isByHand ? '' : momentText(from, Math.max(decimals, decimalsMin))));
 }
 
 /** Returns the whole table as text, with its titles in the first row, and says which columns hold figures. */

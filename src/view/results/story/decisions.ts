@@ -5,7 +5,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import type { IslandRow } from '../period.ts';
+import type { IslandRow } from '#cluster/results/period.ts';
 import { after, facts, have, NAMED_MAX, SELF_NOMINATION, valuesText, was, type Fact, type Telling } from './words.ts';
 
 export function decisionFacts(row: IslandRow, telling: Telling): Fact[] {

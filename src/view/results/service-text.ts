@@ -1,8 +1,16 @@
+/** Words the figures of a run's service. */
+import { nodeList } from '#protocols/kit/face/listing.ts';
 import { clockText, latencyText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
-import { estimateText } from './latencies.ts';
-import { memberChangesText } from './member-changes.ts';
-import { latencyIn, P99_SAMPLES_MIN, type LatencyFigure, type Service, type ServiceSpan } from './summary.ts';
+import type { Estimate } from '#cluster/results/latencies.ts';
+import type { MemberChanges } from '#cluster/results/period.ts';
+import {
+  latencyIn,
+  P99_SAMPLES_MIN,
+  type LatencyFigure,
+  type Service,
+  type ServiceSpan,
+} from '#cluster/results/summary.ts';
 
 interface ServiceFact {
   readonly label: string;
@@ -40,4 +48,22 @@ function latencySummary(service: Service): string {
 
 function spanText({ from, us, open }: ServiceSpan, moment: (us: number) => string): string {
   return `${latencyText(us)}${open ? ' and not over' : ''}, ${from === 0 ? 'from the start' : `starting at ${moment(from)}`}`;
+}
+
+/** `n5 has not become a member, and the removal of n3 is still waiting` */
+export function memberChangesText({ joining, leaving }: MemberChanges, isCurrent: boolean): string {
+  const have = !isCurrent ? 'had' : joining.length === 1 ? 'has' : 'have';
+  return [
+    ...(joining.length > 0
+      ? [`${nodeList(joining)} ${have} not become ${joining.length === 1 ? 'a member' : 'members'}`]
+      : []),
+    ...(leaving.length > 0 ? [`the removal of ${nodeList(leaving)} ${isCurrent ? 'is' : 'was'} still waiting`] : []),
+  ].join(', and ');
+}
+
+/** `2.3 s`, or `over 12 s` for a bound, which is rounded down so that it stays true. */
+export function estimateText({ us, open }: Estimate): string {
+  if (!open) return latencyText(us);
+  const unit = us >= 100_000_000 ? 1_000_000 : 10 ** Math.max(0, String(Math.floor(us)).length - 3);
+  return `over ${latencyText(Math.floor(us / unit) * unit)}`;
 }
