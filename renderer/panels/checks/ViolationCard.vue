@@ -42,7 +42,7 @@ const account = computed(() =>
   column.account.slice(1).filter((line) => line.trim() !== ruleSentence(telling.value?.rule ?? '')),
 );
 const origin = computed(
-  () => telling.value && run.world && earlierMistake(run.world.steps, violation.value!, telling.value.deed),
+  () => telling.value && run.world && earlierMistake(run.world.steps, violation.value!, telling.value.action),
 );
 /** The step whose outcome tells the violation, if the list of steps is in sight. */
 const toldIn = computed(() => {
@@ -97,12 +97,14 @@ function resume(): void {
       Step {{ toldIn }} tells what happened.<template v-if="origin"> It began in step {{ origin.step }}.</template>
     </p>
     <template v-else>
-      <p class="text selectable">{{ column.account[0] ?? telling.deed }}</p>
+      <p class="text selectable">{{ column.account[0] ?? telling.action }}</p>
       <p v-if="telling.rule" class="meaning small-print">{{ ruleSentence(telling.rule) }}</p>
       <p v-if="telling.harm && telling.harm !== telling.cause" class="text selectable">
         {{ harmSentence(telling.harm) }}
       </p>
-      <p v-if="origin" class="meaning small-print selectable">It began in step {{ origin.step }}: {{ origin.deed }}</p>
+      <p v-if="origin" class="meaning small-print selectable">
+        It began in step {{ origin.step }}: {{ origin.action }}
+      </p>
     </template>
     <p class="place small-print">{{ placeText(violation) }}<template v-if="hasMore"> · more in Checks</template></p>
     <CorrectionNote :check="violation.check" />

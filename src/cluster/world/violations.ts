@@ -22,7 +22,7 @@ export interface Telling<V> {
   /** The first violation that users of the service suffer from; `null` if there is none. */
   readonly harm: V | null;
   /** What the node did, as a sentence. */
-  readonly deed: string;
+  readonly action: string;
   /** The rule that forbids it, as a clause; `null` if the protocol has no words for the check. */
   readonly rule: string | null;
   /** The whole telling, in up to three sentences. */
@@ -56,10 +56,10 @@ export const harmSentence = ({ text }: Found): string => `As a result, ${violati
 export function tellViolations<V extends Found>(protocol: Named, violations: readonly V[]): Telling<V> {
   const harm = harmIn(protocol, violations);
   const cause = violations.find(({ check }) => breachOf(protocol, check)?.kind === undefined) ?? harm ?? violations[0]!;
-  const deed = `${capital(violationText(cause.text))}.`;
+  const action = `${capital(violationText(cause.text))}.`;
   const rule = breachOf(protocol, cause.check)?.rule ?? null;
-  const sentences = [deed, rule && ruleSentence(rule), harm && harm !== cause && harmSentence(harm)];
-  return { cause, harm, deed, rule, text: sentences.filter(Boolean).join(' ') };
+  const sentences = [action, rule && ruleSentence(rule), harm && harm !== cause && harmSentence(harm)];
+  return { cause, harm, action, rule, text: sentences.filter(Boolean).join(' ') };
 }
 
 /** Says what broke, in a short sentence without a full stop. */

@@ -188,7 +188,7 @@ export interface UserRequest {
 /** What went wrong in a step, in plain words. */
 export interface Mistake {
   /** What the node did, in a sentence or two. */
-  readonly deed: string;
+  readonly action: string;
   /** The rule that forbids it, as a clause; `null` if the protocol has no words for it. */
   readonly rule: string | null;
   /** What follows from it, as a sentence. */

@@ -7,7 +7,7 @@ export interface FindingText {
   /** What broke, in a short sentence without a full stop. */
   readonly headline: string;
   /** What a node did, as a sentence. */
-  readonly deed: string;
+  readonly action: string;
   /** The sentence about the rule that forbids it; empty if there are no words for the check. */
   readonly rule: string;
   /** The further lines of a program's finding, which say what led to it. */
@@ -21,11 +21,11 @@ export function violationText(
 ): FindingText {
   const [first = '', ...details] = text.split('\n');
   const machine = protocolNamed(protocol);
-  const { deed, rule } = tellViolations(machine, [{ check, text: first.replace(/\.$/, '') }]);
+  const { action, rule } = tellViolations(machine, [{ check, text: first.replace(/\.$/, '') }]);
   const headline = ownHeadline ?? breachHeadline(machine, { check, slot, text });
   const sentence = rule === null ? '' : ruleSentence(rule);
   // A program's explanation may state the rule itself.
-  return { headline, deed, rule: sentence, details: details[0] === sentence ? details.slice(1) : details };
+  return { headline, action, rule: sentence, details: details[0] === sentence ? details.slice(1) : details };
 }
 
 /** The one sentence that names the checks, as `--only` and `expect` take them. */

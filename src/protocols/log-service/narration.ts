@@ -1,5 +1,5 @@
 /** The clauses that the logs of all log protocols share: clients, membership and decisions. */
-import { deed, noted, verb, type Deed, type Word } from '../kit/face/deed.ts';
+import { activity, noted, verb, type Activity, type Word } from '../kit/face/activity.ts';
 import { nodeList } from '../kit/face/listing.ts';
 import {
   alike,
@@ -175,27 +175,27 @@ export function entryWords(
 }
 
 /** The tries and answers of an election in which a server asks the others. */
-export const campaignDeeds = {
-  polls: (hasTimedOut: boolean): Deed =>
-    deed(hasTimedOut ? 'time' : 'ask', [...(hasTimedOut ? ['out,', verb('ask')] : []), 'for pre-votes'], {
+export const campaignActivities = {
+  polls: (hasTimedOut: boolean): Activity =>
+    activity(hasTimedOut ? 'time' : 'ask', [...(hasTimedOut ? ['out,', verb('ask')] : []), 'for pre-votes'], {
       tries: 'again',
       retried: [verb('ask'), 'for pre-votes'],
     }),
-  answers: (node: NodeId, granted: boolean): Deed =>
-    deed(granted ? 'grant' : 'refuse', [{ node }, 'a pre-vote'], { tryOf: node }),
+  answers: (node: NodeId, granted: boolean): Activity =>
+    activity(granted ? 'grant' : 'refuse', [{ node }, 'a pre-vote'], { tryOf: node }),
 };
 
 /**
- * Returns the deeds that all logs share, around a protocol's own.
+ * Returns the activities that all logs share, around a protocol's own.
  * @param stepsDown whether the server stops leading or campaigning, of which its note gives only the reason
  */
-export function serviceDeeds(
+export function serviceActivities(
   step: NodeStep<Typed>,
   { notes }: Wording,
   [nouns, decided]: readonly [nouns: SlotNouns, decided: string],
-  own: readonly Deed[],
+  own: readonly Activity[],
   stepsDown: boolean,
-): Deed[] {
+): Activity[] {
   const leads = effectsOf(step, 'lead');
   const installed = step.input.type === 'message' ? effectsOf(step, 'apply').filter(({ by }) => by === 'snapshot') : [];
   const slots = effectsOf(step, 'chosen').map(({ slot }) => slot);
@@ -203,40 +203,51 @@ export function serviceDeeds(
   const learns = ['that', slotsText(slots, nouns, true), slots.length === 1 ? 'is' : 'are', decided];
   const served = { request: 'forward', response: 'answer', redirect: 'redirect' } as Record<string, string>;
   return [
-    ...leads.map(({ on, rank }) => (on ? deed('become', ['leader'], { rank }) : deed('step', ['down'], { rank }))),
+    ...leads.map(({ on, rank }) =>
+      on ? activity('become', ['leader'], { rank }) : activity('step', ['down'], { rank }),
+    ),
     ...(stepsDown || leads.some(({ on }) => !on) || installed.length > 0 ? [] : notes.map((note) => noted(note))),
-    ...installed.map(({ to }) => deed('install', [`a snapshot up to ${to}`])),
+    ...installed.map(({ to }) => activity('install', [`a snapshot up to ${to}`])),
     ...own,
     ...(slots.length > 0
-      ? [deed(hasCounted ? 'count' : 'learn', hasCounted ? ['a quorum for', learns[1]!] : learns, { isMinor: true })]
+      ? [
+          activity(hasCounted ? 'count' : 'learn', hasCounted ? ['a quorum for', learns[1]!] : learns, {
+            isMinor: true,
+          }),
+        ]
       : []),
     ...effectsOf(step, 'members').map(({ members }) =>
-      deed('learn', ['the members:', ...members.map((node) => ({ node }))]),
+      activity('learn', ['the members:', ...members.map((node) => ({ node }))]),
     ),
     ...step.sent.flatMap(({ to: [node], message: { type } }) =>
       type in served
-        ? deed(served[type]!, [...(type === 'request' ? ['a request to'] : []), { node: node! }], { isMinor: true })
+        ? activity(served[type]!, [...(type === 'request' ? ['a request to'] : []), { node: node! }], { isMinor: true })
         : [],
     ),
   ];
 }
 
 /** The short lines of a client. Of the built-in load, the log of all nodes tells only the waits. */
-export function clientDeeds(step: NodeStep<Typed>): Deed[] {
+export function clientActivities(step: NodeStep<Typed>): Activity[] {
   const [invoked, [sent]] = [effectsOf(step, 'invoke'), step.sent];
   const minor = (session: number) => (isUserSession(session) ? {} : ({ isMinor: true } as const));
   const server = sent ? [{ node: sent.to[0]! }] : [];
   const isRetry = step.input.type === 'timer' && invoked.length === 0 && sent !== undefined;
   return [
     ...effectsOf(step, 'return').map(({ session, result }) =>
-      deed('get', ['a reply:', describeResult(JSON.parse(result))], { ...minor(session), endsTries: true }),
+      activity('get', ['a reply:', describeResult(JSON.parse(result))], { ...minor(session), endsTries: true }),
     ),
-    ...effectsOf(step, 'abandon').map(({ session }) => deed('give', ['up a request'], minor(session))),
+    ...effectsOf(step, 'abandon').map(({ session }) => activity('give', ['up a request'], minor(session))),
     ...invoked.map(({ operation }) =>
-      deed('ask', [...server, ':', describeOperation(JSON.parse(operation))], { isMinor: true }),
+      activity('ask', [...server, ':', describeOperation(JSON.parse(operation))], { isMinor: true }),
     ),
     ...(isRetry
-      ? [deed('get', ['no answer,', verb('ask'), ...server], { tries: 'again', retried: [verb('get'), 'no answer'] })]
+      ? [
+          activity('get', ['no answer,', verb('ask'), ...server], {
+            tries: 'again',
+            retried: [verb('get'), 'no answer'],
+          }),
+        ]
       : []),
   ];
 }

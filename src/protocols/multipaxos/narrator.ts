@@ -1,5 +1,5 @@
 /** The log of a Multi-Paxos server, in the words of *Paxos Made Simple*, section 3. */
-import { deed, type Deed } from '../kit/face/deed.ts';
+import { activity, type Activity } from '../kit/face/activity.ts';
 import {
   alike,
   effectsOf,
@@ -20,13 +20,13 @@ import { namedText } from '../kit/named-text.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
 import { textOf } from '../log-service/command.ts';
 import {
-  campaignDeeds,
+  campaignActivities,
   decisionClauses,
   entriesText,
   entryWords,
   readClauses,
   replyClauses,
-  serviceDeeds,
+  serviceActivities,
   serviceInput,
   serviceSends,
 } from '../log-service/narration.ts';
@@ -188,51 +188,55 @@ function tell(step: Step, wording: Wording): string[] {
   ];
 }
 
-function sentDeed(step: Step, message: MultiPaxosMessage): Deed | [] {
+function sentActivity(step: Step, message: MultiPaxosMessage): Activity | [] {
   if (!('ballot' in message)) return [];
   const { ballot: rank } = message;
   const [text, tryOf] = [formatBallot(rank), rank.node];
   switch (message.type) {
     case 'prevote':
-      return campaignDeeds.polls(hasFired(step, ELECTION));
+      return campaignActivities.polls(hasFired(step, ELECTION));
     case 'prevoted':
-      return campaignDeeds.answers(tryOf, message.granted);
+      return campaignActivities.answers(tryOf, message.granted);
     case 'prepare':
       if (step.saved.length === 0) return [];
-      return deed('prepare', [text], heardOf(step, 'prevoted').length > 0 ? { rank, tryOf } : { rank, tries: 'again' });
+      return activity(
+        'prepare',
+        [text],
+        heardOf(step, 'prevoted').length > 0 ? { rank, tryOf } : { rank, tries: 'again' },
+      );
     case 'promise':
-      return deed('promise', [text], { rank, tryOf });
+      return activity('promise', [text], { rank, tryOf });
     case 'refuse':
-      return deed('refuse', [text], { rank, tryOf, isSetback: true });
+      return activity('refuse', [text], { rank, tryOf, isSetback: true });
     default:
       return [];
   }
 }
 
-function voteDeeds(step: Step): Deed[] {
+function voteActivities(step: Step): Activity[] {
   const asked = hasFired(step, RETRY) ? [] : sentOf(step, 'accept').map(({ message }) => message);
   const proposed = [...new Map(asked.map((one) => [one.slot, one])).values()];
   const votes = factsOf(step).flatMap((fact) => (fact.type === 'vote' ? { slot: fact.slot, ...fact.vote } : []));
   if (proposed.length > PROPOSALS_NAMED_MAX)
-    return [deed('propose', entryWords(proposed, SLOTS), { rank: proposed[0]!.ballot })];
+    return [activity('propose', entryWords(proposed, SLOTS), { rank: proposed[0]!.ballot })];
   if (proposed.length === 0)
-    return votes.length === 0 ? [] : [deed('accept', entryWords(votes, SLOTS), { rank: votes[0]!.ballot })];
+    return votes.length === 0 ? [] : [activity('accept', entryWords(votes, SLOTS), { rank: votes[0]!.ballot })];
   return proposed.map(({ slot, command, ballot: rank }) =>
-    deed('propose', entryWords([{ slot, command }], SLOTS, rank), {
+    activity('propose', entryWords([{ slot, command }], SLOTS, rank), {
       rank,
       asks: { slot, rank, value: textOf(command) },
     }),
   );
 }
 
-function deeds(step: Step, wording: Wording): Deed[] {
+function activities(step: Step, wording: Wording): Activity[] {
   const givesUp = wording.before.role === 'candidate' && stepsDown(step) && effectsOf(step, 'lead').length === 0;
   const own = [
-    ...(givesUp ? [deed('stop', ['campaigning'], { tryOf: step.node })] : []),
-    ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
-    ...voteDeeds(step),
+    ...(givesUp ? [activity('stop', ['campaigning'], { tryOf: step.node })] : []),
+    ...step.sent.flatMap(({ message }) => sentActivity(step, message)),
+    ...voteActivities(step),
   ];
-  return serviceDeeds(step, wording, [SLOTS, 'chosen'], own, givesUp);
+  return serviceActivities(step, wording, [SLOTS, 'chosen'], own, givesUp);
 }
 
 export const multipaxosNarrator: Narrator<MultiPaxosMessage, Known> = {
@@ -241,7 +245,7 @@ export const multipaxosNarrator: Narrator<MultiPaxosMessage, Known> = {
     ballot: sentOf(step, 'prepare')[0]?.message.ballot ?? before.ballot,
   }),
   tell,
-  deeds,
+  activities,
   isGossip: ({ type }) => GOSSIP.includes(type),
   topicOf(message, before) {
     if (message.type === 'prevoted') return topic('pre-votes', message.ballot);

@@ -1,5 +1,5 @@
 /** The clauses that the logs of Paxos and Multi-Paxos share. */
-import { deed, verb, type Deed, type ValueWord } from '../kit/face/deed.ts';
+import { activity, verb, type Activity, type ValueWord } from '../kit/face/activity.ts';
 import { alike, has, type Heard, type Wording } from '../kit/face/narrator.ts';
 import type { NodeId } from '../kit/protocol.ts';
 import { formatBallot, type Ballot } from './ballot.ts';
@@ -31,13 +31,16 @@ export function refusalsHeard(refusals: readonly Heard<Refusal>[], who: Wording[
 }
 
 /** The short lines of one instance of Paxos, whether Synod's or a program's. */
-export const instanceDeeds = {
-  prepare: (slot: number, ballot: Ballot, wanted?: string): Deed =>
+export const instanceActivities = {
+  prepare: (slot: number, ballot: Ballot, wanted?: string): Activity =>
     wanted === undefined
-      ? deed('prepare', [formatBallot(ballot)], { slot, tries: 'again' })
-      : deed('want', [{ slot, value: wanted }, ',', verb('prepare'), formatBallot(ballot)], { slot, tries: 'first' }),
-  promise: (slot: number, ballot: Ballot, to: NodeId, vote?: string): Deed =>
-    deed(
+      ? activity('prepare', [formatBallot(ballot)], { slot, tries: 'again' })
+      : activity('want', [{ slot, value: wanted }, ',', verb('prepare'), formatBallot(ballot)], {
+          slot,
+          tries: 'first',
+        }),
+  promise: (slot: number, ballot: Ballot, to: NodeId, vote?: string): Activity =>
+    activity(
       'promise',
       [formatBallot(ballot), ...(vote === undefined ? [] : [',', verb('report'), { slot, value: vote }])],
       {
@@ -45,10 +48,10 @@ export const instanceDeeds = {
         tryOf: to,
       },
     ),
-  accept: (asks: ValueWord & { readonly rank: Ballot }): Deed =>
-    deed('ask', ['to accept', asks], { slot: asks.slot, asks }),
-  accepted: (vote: ValueWord & { readonly rank: Ballot }): Deed => deed('accept', [vote], { slot: vote.slot }),
-  nack: (slot: number, ballot: Ballot, to: NodeId): Deed =>
-    deed('refuse', [formatBallot(ballot)], { slot, tryOf: to, isSetback: true }),
-  learned: ({ slot, value }: ValueWord): Deed => deed('learn', [{ slot, value }], { slot }),
+  accept: (asks: ValueWord & { readonly rank: Ballot }): Activity =>
+    activity('ask', ['to accept', asks], { slot: asks.slot, asks }),
+  accepted: (vote: ValueWord & { readonly rank: Ballot }): Activity => activity('accept', [vote], { slot: vote.slot }),
+  nack: (slot: number, ballot: Ballot, to: NodeId): Activity =>
+    activity('refuse', [formatBallot(ballot)], { slot, tryOf: to, isSetback: true }),
+  learned: ({ slot, value }: ValueWord): Activity => activity('learn', [{ slot, value }], { slot }),
 };

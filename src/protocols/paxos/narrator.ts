@@ -1,5 +1,5 @@
 /** The log of a Paxos node, in the words of *Paxos Made Simple*. */
-import { deed, type Deed } from '../kit/face/deed.ts';
+import { activity, type Activity } from '../kit/face/activity.ts';
 import { listText, nodeList } from '../kit/face/listing.ts';
 import {
   alike,
@@ -17,7 +17,7 @@ import {
 import { namedText } from '../kit/named-text.ts';
 import { nameOf, type NodeView } from '../kit/protocol.ts';
 import { compareBallots, formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
-import { answerNoun, instanceDeeds, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
+import { answerNoun, instanceActivities, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';
 import { latencyText } from '#util/format.ts';
 import { quote, type Accepted, type PaxosMessage, type Promised } from './machine/messages.ts';
@@ -297,54 +297,58 @@ function tell(step: Step, wording: Wording<Known>): string[] {
   ];
 }
 
-function sentDeed(step: Step, message: PaxosMessage): Deed | [] {
+function sentActivity(step: Step, message: PaxosMessage): Activity | [] {
   if (message.type === 'learned' || message.type === 'query') return [];
   const { instance: slot, ballot } = message;
   switch (message.type) {
     case 'prepare':
-      return instanceDeeds.prepare(slot, ballot, wantedIn(step));
+      return instanceActivities.prepare(slot, ballot, wantedIn(step));
     case 'promise':
-      return instanceDeeds.promise(
+      return instanceActivities.promise(
         slot,
         ballot,
         ballot.node,
         isBallot(message.acceptedBallot) ? message.acceptedValue : undefined,
       );
     case 'accept':
-      return instanceDeeds.accept({ slot, value: message.value, rank: ballot });
+      return instanceActivities.accept({ slot, value: message.value, rank: ballot });
     case 'accepted':
-      return instanceDeeds.accepted({ slot, value: message.value, rank: ballot });
+      return instanceActivities.accepted({ slot, value: message.value, rank: ballot });
     case 'nack':
-      return instanceDeeds.nack(slot, ballot, ballot.node);
+      return instanceActivities.nack(slot, ballot, ballot.node);
   }
 }
 
 /** In a duel, late answers are routine. After a timeout they show why nothing is chosen, so every log has them. */
-function lateDeed(step: Step, before: Known): Deed[] {
+function lateActivity(step: Step, before: Known): Activity[] {
   const input = messageIn(step);
   if ((input?.type !== 'promise' && input?.type !== 'accepted') || !isLate(step, before, input)) return [];
   const { type, instance: slot, ballot } = input;
   const noun = answerNoun(type === 'promise' ? type : 'vote', true);
   const isMinor = !isUpTo(ballot, standingIn(before, slot).timedOut);
   const words = [step.heard.length > 1 ? `${noun}s` : `a ${noun}`, 'for', formatBallot(ballot)];
-  return step.effects.length > 0 ? [] : [deed('get', words, { slot, tryOf: step.node, ...(isMinor && { isMinor }) })];
+  return step.effects.length > 0
+    ? []
+    : [activity('get', words, { slot, tryOf: step.node, ...(isMinor && { isMinor }) })];
 }
 
-function deeds(step: Step, { before }: Wording<Known>): Deed[] {
+function activities(step: Step, { before }: Wording<Known>): Activity[] {
   const [slot, input, learned] = [slotOf(step), messageIn(step), effectsOf(step, 'chosen')];
   const ballot = input?.type === 'nack' ? input.ballot : standingIn(before, slot).ballot;
   const givesUp = ['up', ballot ? formatBallot(ballot) : 'its ballot'];
   const slots = learned.map((one) => one.slot);
   return [
-    ...step.sent.flatMap(({ message }) => sentDeed(step, message)),
-    ...lateDeed(step, before),
+    ...step.sent.flatMap(({ message }) => sentActivity(step, message)),
+    ...lateActivity(step, before),
     ...effectsOf(step, 'patience').map(({ timeout }) =>
-      deed('learn', ['to wait', latencyText(timeout)], { slot, role: 'proposer' }),
+      activity('learn', ['to wait', latencyText(timeout)], { slot, role: 'proposer' }),
     ),
     ...(isOvertaken(step)
-      ? [deed('give', givesUp, { slot, role: 'proposer', tryOf: step.node, isSetback: true })]
+      ? [activity('give', givesUp, { slot, role: 'proposer', tryOf: step.node, isSetback: true })]
       : []),
-    ...(learned.length > 1 ? [deed('learn', [slotsText(slots, INSTANCES)])] : learned.map(instanceDeeds.learned)),
+    ...(learned.length > 1
+      ? [activity('learn', [slotsText(slots, INSTANCES)])]
+      : learned.map(instanceActivities.learned)),
   ];
 }
 
@@ -380,7 +384,7 @@ export const paxosNarrator: Narrator<PaxosMessage, Known> = {
     instances: instancesAfter(step, before),
   }),
   tell,
-  deeds,
+  activities,
   // An acceptor answers a query by repeating its votes.
   isGossip: ({ type }, input) =>
     type === 'learned' || type === 'query' || (input.type === 'message' && input.message.type === 'query'),

@@ -1,5 +1,5 @@
 /** The log of a user's program, from its messages, saves and reports. Only labels say what they mean. */
-import { deed, type Deed } from '../kit/face/deed.ts';
+import { activity, type Activity } from '../kit/face/activity.ts';
 import { listText } from '../kit/face/listing.ts';
 import {
   alike,
@@ -72,13 +72,13 @@ export function programClauses(step: NodeStep<ProgramMessage>, wording: Wording,
 }
 
 /** Names what a program reports, and the types of its messages that have no label. */
-export function programDeeds(step: NodeStep<ProgramMessage>): Deed[] {
+export function programActivities(step: NodeStep<ProgramMessage>): Activity[] {
   const types = step.sent.flatMap(({ message }) => (message.labels || isGossip(message) ? [] : message.type));
   return [
     ...effectsOf(step, 'lead').map(({ on, rank }) =>
-      deed(on ? 'become' : 'step', [on ? 'leader' : 'down'], rank.round > 0 ? { rank } : {}),
+      activity(on ? 'become' : 'step', [on ? 'leader' : 'down'], rank.round > 0 ? { rank } : {}),
     ),
-    ...[...new Set(types)].map((type) => deed('send', [excerpt(type, VALUE_SHOWN_MAX)])),
+    ...[...new Set(types)].map((type) => activity('send', [excerpt(type, VALUE_SHOWN_MAX)])),
   ];
 }
 
@@ -89,7 +89,7 @@ export const programNarrator: Narrator<ProgramMessage> = {
     return { role: step.input.type === 'start' ? 'server' : before.role || 'server' };
   },
   tell: programClauses,
-  deeds: programDeeds,
+  activities: programActivities,
   isGossip,
   topicOf: (message) =>
     isGossip(message) ? null : (labelTopic(message) ?? `${UNANSWERED}${message.src} ${message.body}`),

@@ -61,14 +61,14 @@ function wrongRefusal(all: readonly LabelAt[], from: number): string | null {
   const earlier = all.filter(({ seq }) => seq < refusal.seq);
   const own = earlier.filter((one) => one.node === node);
   if (rivalOf(own, label) || (label.promised && isAbove(label.promised, label))) return null;
-  const deed = `${nameOf(node)} refused ${ballotText(label)}`;
+  const refused = `${nameOf(node)} refused ${ballotText(label)}`;
   const has = (labels: readonly LabelAt[], is: LabelKind) =>
     ofKind(labels, is).some((one) => one.label.ballot === label.ballot);
   if (!has(own, 'promise'))
-    return `${deed}, although it had promised no higher ballot. Check how it compares ballots, and when it raises its promise.`;
+    return `${refused}, although it had promised no higher ballot. Check how it compares ballots, and when it raises its promise.`;
   // An acceptor may refuse a second prepare of the same ballot.
   return has(earlier, 'accept')
-    ? `${deed}, the ballot that it had promised. It must refuse only a lower accept.`
+    ? `${refused}, the ballot that it had promised. It must refuse only a lower accept.`
     : null;
 }
 
@@ -81,10 +81,10 @@ function retryAdvice(all: readonly LabelAt[], recent: readonly LabelAt[]): strin
   if (retrying.length === 0) return null;
   const { node, label } = retrying[0]!.at(-1)!;
   const rival = rivalOf(all, label);
-  const deed = `${nameOf(node)} began ${retrying[0]!.length} ballots`;
+  const began = `${nameOf(node)} began ${retrying[0]!.length} ballots`;
   return rival
-    ? `${deed}, but its last is below ${ballotText(rival.label)}, which ${nameOf(rival.node)} had promised. Choose a ballot above every one that you have heard of.`
-    : `${deed}, and no acceptor had promised a higher one than its last. Check that the acceptors answer.`;
+    ? `${began}, but its last is below ${ballotText(rival.label)}, which ${nameOf(rival.node)} had promised. Choose a ballot above every one that you have heard of.`
+    : `${began}, and no acceptor had promised a higher one than its last. Check that the acceptors answer.`;
 }
 
 /** @param count the ballots that began without a wait, the last of them at a message called `cause` */

@@ -1,5 +1,5 @@
 /** The log of a Raft server, in the words of the paper's figure 2. */
-import { deed, verb, type Deed } from '../kit/face/deed.ts';
+import { activity, verb, type Activity } from '../kit/face/activity.ts';
 import {
   alike,
   effectsOf,
@@ -18,12 +18,12 @@ import {
 } from '../kit/face/narrator.ts';
 import { nameOf, type NodeId, type NodeView } from '../kit/protocol.ts';
 import {
-  campaignDeeds,
+  campaignActivities,
   entriesText,
   entryWords,
   readClauses,
   replyClauses,
-  serviceDeeds,
+  serviceActivities,
   serviceInput,
   serviceSends,
 } from '../log-service/narration.ts';
@@ -239,49 +239,49 @@ function tell(step: Step, wording: Wording<Known>): string[] {
 /** A server can know a term without its leader. */
 const termOf = (round: number) => ({ round, node: 0 });
 
-function sentDeed(step: Step, node: NodeId, message: RaftMessage): Deed | [] {
+function sentActivity(step: Step, node: NodeId, message: RaftMessage): Activity | [] {
   const [input, hasTimedOut] = [messageIn(step), hasFired(step, ELECTION)];
   switch (message.type) {
     case 'pre-vote':
-      return campaignDeeds.polls(hasTimedOut);
+      return campaignActivities.polls(hasTimedOut);
     case 'pre-voted':
-      return campaignDeeds.answers(node, message.granted);
+      return campaignActivities.answers(node, message.granted);
     case 'request-vote': {
       const rank = termOf(message.term);
       const part = input?.type === 'pre-voted' ? { rank, tryOf: step.node } : ({ rank, tries: 'again' } as const);
       if (hasTimedOut)
-        return deed('time', ['out,', verb('ask'), 'for votes'], { ...part, retried: [verb('ask'), 'for votes'] });
-      return deed('ask', [message.transfer ? 'for votes, to take over' : 'for votes'], part);
+        return activity('time', ['out,', verb('ask'), 'for votes'], { ...part, retried: [verb('ask'), 'for votes'] });
+      return activity('ask', [message.transfer ? 'for votes, to take over' : 'for votes'], part);
     }
     case 'vote':
-      return deed('vote', ['for', { node }], { rank: termOf(message.term), tryOf: node });
+      return activity('vote', ['for', { node }], { rank: termOf(message.term), tryOf: node });
     case 'refuse':
       return input?.type === 'request-vote'
-        ? deed('refuse', ['to vote for', { node }], { rank: termOf(input.term), tryOf: node, isSetback: true })
-        : deed('reject', ['a stale message of', { node }], { rank: termOf(message.term) });
+        ? activity('refuse', ['to vote for', { node }], { rank: termOf(input.term), tryOf: node, isSetback: true })
+        : activity('reject', ['a stale message of', { node }], { rank: termOf(message.term) });
     case 'mismatch':
-      return deed('lack', [`entry ${message.prevIndex} of`, { node }], { rank: termOf(message.term) });
+      return activity('lack', [`entry ${message.prevIndex} of`, { node }], { rank: termOf(message.term) });
     case 'timeout-now':
-      return deed('tell', [{ node }, 'to take over']);
+      return activity('tell', [{ node }, 'to take over']);
     default:
       return [];
   }
 }
 
-function deeds(step: Step, wording: Wording<Known>): Deed[] {
+function activities(step: Step, wording: Wording<Known>): Activity[] {
   const [entries, input] = [entriesIn(step), messageIn(step)];
   const givesUp = wording.before.role === 'candidate' && roleAfter(step, 'candidate') === 'follower';
-  const own = step.sent.flatMap(({ to, message }) => sentDeed(step, to[0]!, message));
+  const own = step.sent.flatMap(({ to, message }) => sentActivity(step, to[0]!, message));
   if (entries.length > 0) {
     const rank = termOf(input?.type === 'append-entries' ? input.term : entries[0]!.term);
     own.push(
       input?.type === 'append-entries'
-        ? deed('store', entryWords(entries, ENTRIES), { rank })
-        : deed('append', entryWords(entries, ENTRIES, rank), { rank }),
+        ? activity('store', entryWords(entries, ENTRIES), { rank })
+        : activity('append', entryWords(entries, ENTRIES, rank), { rank }),
     );
   }
-  const givenUp = givesUp ? [deed('stop', ['campaigning'], { tryOf: step.node })] : [];
-  return serviceDeeds(step, wording, [ENTRIES, 'committed'], [...givenUp, ...own], givesUp);
+  const givenUp = givesUp ? [activity('stop', ['campaigning'], { tryOf: step.node })] : [];
+  return serviceActivities(step, wording, [ENTRIES, 'committed'], [...givenUp, ...own], givesUp);
 }
 
 function state(view: NodeView, up: boolean) {
@@ -302,7 +302,7 @@ function state(view: NodeView, up: boolean) {
 export const raftNarrator: Narrator<RaftMessage, Known> = {
   recall: (step, before) => ({ role: roleAfter(step, before.role), last: lastAfter(step, before) }),
   tell,
-  deeds,
+  activities,
   topicOf(message) {
     if (message.type === 'vote') return `votes ${message.term}`;
     if (message.type === 'pre-voted') return `pre-votes ${message.term}`;

@@ -1,5 +1,5 @@
 /** The log of a coordinator or participant of two-phase commit. */
-import { deed, verb, type Deed } from '../kit/face/deed.ts';
+import { activity, verb, type Activity } from '../kit/face/activity.ts';
 import {
   alike,
   effectsOf,
@@ -82,28 +82,28 @@ function tell(step: Step, { who }: Wording): string[] {
   ];
 }
 
-function deeds(step: Step): Deed[] {
+function activities(step: Step): Activity[] {
   const isRepeat = step.saved.length === 0;
-  const sent = step.sent.flatMap(({ to, message: { type, slot, value } }): Deed | [] => {
-    if (type === 'prepare') return deed('ask', ['to prepare', { slot, value }], { slot });
-    if (type === 'yes' || type === 'no') return deed('vote', [type], { slot });
-    if (type === 'ask') return deed('wait', [', and', verb('ask'), { node: to[0]! }], { slot });
+  const sent = step.sent.flatMap(({ to, message: { type, slot, value } }): Activity | [] => {
+    if (type === 'prepare') return activity('ask', ['to prepare', { slot, value }], { slot });
+    if (type === 'yes' || type === 'no') return activity('vote', [type], { slot });
+    if (type === 'ask') return activity('wait', [', and', verb('ask'), { node: to[0]! }], { slot });
     if (type === 'done') return [];
-    if (isRepeat) return deed('repeat', [`its ${type}`], { slot });
+    if (isRepeat) return activity('repeat', [`its ${type}`], { slot });
     return step.input.type === 'timer'
-      ? deed('time', ['out,', verb('decide'), `to ${type}`], { slot })
-      : deed('decide', [`to ${type}`], { slot });
+      ? activity('time', ['out,', verb('decide'), `to ${type}`], { slot })
+      : activity('decide', [`to ${type}`], { slot });
   });
   if (sent.length > 0 || step.input.type === 'start') return sent;
   return effectsOf(step, 'decided').map(({ slot, value }) =>
-    deed(value.split(' ', 1)[0]!, [{ slot, value, rank: null }], { slot }),
+    activity(value.split(' ', 1)[0]!, [{ slot, value, rank: null }], { slot }),
   );
 }
 
 export const twophaseNarrator: Narrator<TwoPhaseMessage> = {
   recall: (step, before) => ({ role: roleOf(step, before.role) }),
   tell,
-  deeds,
+  activities,
   isGossip: () => false,
   topicOf: ({ type, slot }) =>
     type === 'yes' || type === 'no' ? `votes ${slot}` : type === 'done' ? `done ${slot}` : null,

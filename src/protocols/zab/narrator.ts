@@ -1,5 +1,5 @@
 /** The log of a ZAB server, in the words of the paper and of ZooKeeper's states. */
-import { deed, IS, type Deed } from '../kit/face/deed.ts';
+import { activity, IS, type Activity } from '../kit/face/activity.ts';
 import {
   alike,
   effectsOf,
@@ -22,7 +22,7 @@ import {
   entryWords,
   readClauses,
   replyClauses,
-  serviceDeeds,
+  serviceActivities,
   serviceInput,
   serviceSends,
 } from '../log-service/narration.ts';
@@ -212,52 +212,52 @@ function tell(step: Step, wording: Wording): string[] {
 /** A server can know an epoch without its leader. */
 const epochOf = (round: number) => ({ round, node: 0 });
 
-function sentDeed(step: Step, node: NodeId, message: ZabMessage): Deed | [] {
+function sentActivity(step: Step, node: NodeId, message: ZabMessage): Activity | [] {
   switch (message.type) {
     case 'vote': {
       const { leader } = message.choice;
       const isNews = message.mode === 'looking' && leader !== 0 && leader !== step.node;
-      return isNews ? deed('vote', ['for', { node: leader }]) : [];
+      return isNews ? activity('vote', ['for', { node: leader }]) : [];
     }
     case 'follower-info':
-      return deed('follow', [{ node }]);
+      return activity('follow', [{ node }]);
     case 'new-epoch':
       return step.saved.length === 0
         ? []
-        : deed('propose', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
+        : activity('propose', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
     case 'ack-epoch':
-      return deed('accept', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
+      return activity('accept', [`epoch ${message.epoch}`], { rank: epochOf(message.epoch) });
     default:
       return [];
   }
 }
 
-function savedDeed(step: Step): Deed[] {
+function savedActivity(step: Step): Activity[] {
   const [entries, current] = [entriesIn(step), factsOf(step).find((fact) => fact.type === 'current')];
   if (current !== undefined && current.leader !== step.node)
-    return [deed('adopt', ['the history of', { node: current.leader }], { rank: epochOf(current.epoch) })];
+    return [activity('adopt', ['the history of', { node: current.leader }], { rank: epochOf(current.epoch) })];
   if (entries.length === 0) return [];
   const rank = epochOf(entries.at(-1)!.epoch);
   return entries[0]!.leader === step.node
-    ? [deed('propose', entryWords(entries, TRANSACTIONS, rank), { rank })]
-    : [deed('log', entryWords(entries, TRANSACTIONS), { rank })];
+    ? [activity('propose', entryWords(entries, TRANSACTIONS, rank), { rank })]
+    : [activity('log', entryWords(entries, TRANSACTIONS), { rank })];
 }
 
-function deeds(step: Step, wording: Wording): Deed[] {
+function activities(step: Step, wording: Wording): Activity[] {
   const looks = looksAgain(step, wording);
   const own = [
-    ...(looks ? [deed('look', ['for a leader'])] : []),
-    ...(isElected(step) ? [deed(IS, ['prospective leader'])] : []),
-    ...step.sent.flatMap(({ to, message }) => sentDeed(step, to[0]!, message)),
-    ...savedDeed(step),
+    ...(looks ? [activity('look', ['for a leader'])] : []),
+    ...(isElected(step) ? [activity(IS, ['prospective leader'])] : []),
+    ...step.sent.flatMap(({ to, message }) => sentActivity(step, to[0]!, message)),
+    ...savedActivity(step),
   ];
-  return serviceDeeds(step, wording, [TRANSACTIONS, 'committed'], own, looks);
+  return serviceActivities(step, wording, [TRANSACTIONS, 'committed'], own, looks);
 }
 
 export const zabNarrator: Narrator<ZabMessage> = {
   recall: (step, before) => ({ role: roleAfter(step, before.role) }),
   tell,
-  deeds,
+  activities,
   // A server repeats its vote until the election is over.
   isGossip: ({ type }, input) =>
     type === 'ping' ||

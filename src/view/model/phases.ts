@@ -111,8 +111,8 @@ export function leaderProgress(world: World): Statement[] {
   const noun = slotWord(protocolNamed(world.protocol));
   const forcing = leadersAdoption(world)?.forcing;
   if (forcing !== undefined) {
-    const deed = adopted(forcing, valueInSentence(face, forcing.value, HEADLINE_VALUE_MAX));
-    return [say`${deed} in ${noun} ${String(forcing.slot)}.`, say`${deed}.`];
+    const action = adopted(forcing, valueInSentence(face, forcing.value, HEADLINE_VALUE_MAX));
+    return [say`${action} in ${noun} ${String(forcing.slot)}.`, say`${action}.`];
   }
   const last = [...world.chosen.values()].at(-1);
   const own = last?.rank && isDecided(last) && sameRank(last.rank, leader.rank) ? last : null;

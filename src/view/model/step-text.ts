@@ -43,12 +43,12 @@ export function nodeStepText(words: MessageWords, [first, ...effects]: StepRows)
   const { event } = first;
   if (!('node' in event)) return `${capital(shownSentence(protocol, first))}.`;
   const cause = causeOf(words, event.node, first);
-  const done = deedsOf(words, event.node, effects);
+  const done = actionsOf(words, event.node, effects);
   if (done.length === 0) return event.type === 'deliver' ? `${cause}, and sent nothing.` : `${cause}.`;
   return `${[cause, ...done.slice(0, -1)].join(', ')}, and ${done.at(-1)}.`;
 }
 
-/** The node is the subject, since its deeds follow. */
+/** The node is the subject, since its actions follow. */
 function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
   const [{ protocol }, { event, packet }, name] = [words, row, nameOf(node)];
   if (event.type === 'request')
@@ -61,7 +61,7 @@ function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
     : `${name} got ${message} from ${nameOf(packet.from)}`;
 }
 
-function deedsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]): string[] {
+function actionsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]): string[] {
   const { protocol, face } = words;
   const sent = new Map<string, NodeId[]>();
   const actions: string[] = [];

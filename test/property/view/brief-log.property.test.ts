@@ -1,4 +1,4 @@
-/** The merged lines of the log, against the events: each named node did the deed, and no vote or decision is left out. */
+/** The merged lines of the log, against the events: each named node did so, and no vote or decision is left out. */
 import { describe, expect, it } from 'vitest';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
 import { protocols } from '#protocols/kits.ts';
@@ -52,7 +52,7 @@ function expectTrueLines(cluster): number {
   const events = [...eventsOf(log)].map((event) =>
     event.type === 'send' ? { ...event, message: protocol.decode(event.kind, new Reader(event.body)) } : event,
   );
-  const lines = briefLinesOf(cluster).map((line) => ({ ...line, deed: line.text.replace(/^(?:[nc]\d[ –])+/, '') }));
+  const lines = briefLinesOf(cluster).map((line) => ({ ...line, activity: line.text.replace(/^(?:[nc]\d[ –])+/, '') }));
   const acts = events.filter(({ type }) => type === 'partition' || type === 'crash').map(({ seq }) => seq);
   const eventsIn = ({ steps }, node: number) =>
     steps.filter((step) => step.node === node).flatMap(({ seq, end }) => events.slice(seq, end));
@@ -60,7 +60,7 @@ function expectTrueLines(cluster): number {
   let checked = 0;
   expect(lines.map(({ seq }) => seq)).toEqual(lines.map(({ seq }) => seq).sort((a, b) => a - b));
   for (const line of lines.filter(({ tone, steps }) => tone === 'step' && steps.length > 0)) {
-    const { text, deed, nodes, steps, seq, end, slot } = line;
+    const { text, activity, nodes, steps, seq, end, slot } = line;
     expect(
       [...new Set(steps.map(({ node }) => node))].sort((a, b) => a - b),
       text,
@@ -74,14 +74,14 @@ function expectTrueLines(cluster): number {
       latest.set(`${step.node} ${slot}`, step.seq);
     }
     for (const [pattern, fits] of SHARED) {
-      const words = pattern.exec(deed)?.slice(1);
+      const words = pattern.exec(activity)?.slice(1);
       for (const node of words ? nodes : []) {
         const isSent = ({ message, to }) => message && fits(message, words!, to) && (message.instance ?? slot) === slot;
         expect(eventsIn(line, node).some(isSent), `n${node} in “${text}”`).toBe(true);
         checked++;
       }
     }
-    const ordinal = /its (\d+)\w\w try/.exec(deed)?.[1];
+    const ordinal = /its (\d+)\w\w try/.exec(activity)?.[1];
     if (ordinal === undefined) continue;
     const own = events.slice(0, end).filter(({ node }) => node === nodes[0]);
     const since = own.slice(
@@ -92,7 +92,7 @@ function expectTrueLines(cluster): number {
   }
 
   const linesWith = (event, pattern: RegExp) =>
-    lines.filter((line) => pattern.test(line.deed) && eventsIn(line, event.node).includes(event));
+    lines.filter((line) => pattern.test(line.activity) && eventsIn(line, event.node).includes(event));
   for (const event of events) {
     const before = events[event.seq - 1];
     const isVote = event.type === 'send' && before.type === 'save' && /^(accepted|yes)$/.test(event.message.type);
@@ -109,7 +109,7 @@ function expectTrueLines(cluster): number {
 
 describe.each(protocols)('$name', ({ name }) => {
   it(
-    'a merged line names the nodes that did its deed, in the order of their steps',
+    'a merged line names the nodes that did its activity, in the order of their steps',
     slowUnless(name === 'paxos'),
     () => {
       expect(expectTrueLines(sampled(name, 1))).toBeGreaterThan(10);

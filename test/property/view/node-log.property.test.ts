@@ -26,7 +26,7 @@ import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { expectTrueLine } from './node-log/clauses.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
-const DEEDS = ['chosen', 'decided', 'lead', 'note', 'invoke', 'return', 'abandon', 'members', 'violation', 'crash'];
+const ACTIONS = ['chosen', 'decided', 'lead', 'note', 'invoke', 'return', 'abandon', 'members', 'violation', 'crash'];
 const BOOKKEEPING = /\d#\d|incarnation|session|undefined|NaN|\[object|operator|@\d/;
 
 function expectLaw(cluster) {
@@ -42,7 +42,7 @@ function expectLaw(cluster) {
     const strangers = own.filter((one) => one.type !== 'violation' && 'node' in one && idOf(one.node) !== line.node);
     expect(strangers).toEqual([]);
     if (line.kind === 'gossip')
-      expect(own.filter(({ type, records }) => DEEDS.includes(type) || records?.length)).toEqual([]);
+      expect(own.filter(({ type, records }) => ACTIONS.includes(type) || records?.length)).toEqual([]);
     if (line.kind !== 'step' && line.kind !== 'count') continue;
     expect(line.text).not.toMatch(BOOKKEEPING);
     checked += expectTrueLine(line, own, servers);

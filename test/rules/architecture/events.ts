@@ -20,7 +20,7 @@ export const events: RuleTable = {
       ],
     },
   ],
-  'src/view/model/node-log/merged-deeds.ts': [
+  'src/view/model/node-log/merged-activities.ts': [
     {
       rule: 'no line of the log grows across an act',
       edit: ['this.#open.clear();', ''],

@@ -19,7 +19,7 @@ type Predicate = readonly [verb: string, rest: string];
 const namesText = (nodes: readonly NodeId[]): string => listText(nodes.toSorted((a, b) => a - b).map(nameOf));
 
 /** Tells a step's first departure, for all nodes that share it. A talk can hold hundreds of others. */
-export function departureDeed(world: World, { departures }: OpenStep): string {
+export function departureAction(world: World, { departures }: OpenStep): string {
   const first = departures[0]!.departure;
   const key = sentenceOf(world, first, []);
   const alike = new Set(departures.flatMap((one) => (sentenceOf(world, one.departure, []) === key ? one.node : [])));
@@ -80,14 +80,14 @@ function sentenceOf(world: World, departure: Departure, nodes: readonly NodeId[]
   const { demanded, done, isAlike } = contrastOf(world, departure);
   // Two messages can differ in a field that their short texts leave out.
   const isDetailed = actionsText(world, demanded, false, false) === actionsText(world, done, false, false);
-  const [due, deed] = [actionsText(world, demanded, false, isDetailed), actionsText(world, done, isOne, isDetailed)];
+  const [due, did] = [actionsText(world, demanded, false, isDetailed), actionsText(world, done, isOne, isDetailed)];
   if (done.length === 0) return `${opening} ${doesNot} ${due}.`;
-  if (demanded.length === 0) return `${opening} wrongly ${deed}.`;
-  if (!isAlike) return `${opening} ${deed}, and ${doesNot} ${due}.`;
+  if (demanded.length === 0) return `${opening} wrongly ${did}.`;
+  if (!isAlike) return `${opening} ${did}, and ${doesNot} ${due}.`;
   // The verb is said once, and so are the receivers.
   const to = ` to ${namesText([...new Set(done.flatMap((one) => (one.type === 'send' ? one.to : [])))])}`;
   const rest = due.slice(due.indexOf(' ') + 1);
-  return `${opening} ${deed}, instead of ${deed.endsWith(to) && rest.endsWith(to) ? rest.slice(0, -to.length) : rest}.`;
+  return `${opening} ${did}, instead of ${did.endsWith(to) && rest.endsWith(to) ? rest.slice(0, -to.length) : rest}.`;
 }
 
 /** Narrows a departure to the actions of its first type, if the correct node has some of that type too. */

@@ -127,7 +127,9 @@ function toLabFinding({ id, finding }: { readonly id: number; readonly finding: 
   const { violation, seed, size, before, scenario } = finding;
   const { check, slot } = violation;
   const { names, protocol } = finding.run.header;
-  const { headline, deed, rule, details } = withNames(names, () => findingText(protocol, violation));
-  const text = [`${deed} ${rule}`.trim(), ...withNames(names, () => details.map((line) => namedText(line)))].join('\n');
+  const { headline, action, rule, details } = withNames(names, () => findingText(protocol, violation));
+  const text = [`${action} ${rule}`.trim(), ...withNames(names, () => details.map((line) => namedText(line)))].join(
+    '\n',
+  );
   return { id, headline, violation: { check, slot, text }, seed, size, before, testable: scenario !== null };
 }

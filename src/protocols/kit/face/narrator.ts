@@ -4,7 +4,7 @@
  */
 import type { RecordedEffect } from '../effects.ts';
 import type { NodeId, NodeView, Reply, Saved } from '../protocol.ts';
-import type { Deed } from './deed.ts';
+import type { Activity } from './activity.ts';
 import { listText } from './listing.ts';
 
 export interface Heard<Message> {
@@ -69,7 +69,7 @@ export interface Narrator<Message = unknown, Known extends Recall = Recall> {
   /** Returns the line's clauses, with the node as their subject. Empty ones are dropped. */
   tell(step: NodeStep<Message>, wording: Wording<Known>): readonly string[];
   /** Returns the step's short lines. A step without any is listed only in its node's own log. @default what it sends */
-  deeds?(step: NodeStep<Message>, wording: Wording<Known>): readonly Deed[];
+  activities?(step: NodeStep<Message>, wording: Wording<Known>): readonly Activity[];
   /** Whether a message only keeps the nodes in touch. @default by its kind (`gossipIn`) */
   isGossip?(message: Message, input: StepInput<Message>): boolean;
   topicOf?(message: Message, before: Known): string | null;

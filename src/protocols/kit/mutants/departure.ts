@@ -83,8 +83,8 @@ function differenceOf(right: StepResult, real: StepResult, isStart: boolean): Om
   const aspects: ((result: StepResult) => readonly NodeAction[])[] = isStart
     ? [recalled, saves]
     : [verdicts, sends, memory, saves];
-  for (const deedsOf of aspects) {
-    const [demanded, done] = [without(deedsOf(right), deedsOf(real)), without(deedsOf(real), deedsOf(right))];
+  for (const actionsOf of aspects) {
+    const [demanded, done] = [without(actionsOf(right), actionsOf(real)), without(actionsOf(real), actionsOf(right))];
     if (demanded.length + done.length > 0) return { demanded, done };
   }
   const [due, count] = [writes(right).length, writes(real).length];

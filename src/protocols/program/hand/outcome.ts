@@ -10,7 +10,7 @@ import { shownValue, shownVote } from './words.ts';
 /** A talk can go through many ballots. Its first and last sentences are kept. */
 const SENTENCES_MAX = 12;
 
-interface Deed {
+interface Activity {
   readonly node: NodeId;
   readonly label: Label;
   /** A regular verb, in the plural, and the rest of the sentence. */
@@ -24,13 +24,16 @@ export function outcome(
   reactions: readonly Reaction[],
 ): string[] | null {
   const said = allSaid(view).slice(since);
-  const deeds = [...deedsIn(said, step), ...(step.type === 'talk' ? [] : quietDeeds(view, said, reactions))];
+  const activities = [
+    ...activitiesIn(said, step),
+    ...(step.type === 'talk' ? [] : quietActivities(view, said, reactions)),
+  ];
   const groups = new Map<string, { verb: string; rest: string; nodes: Set<NodeId> }>();
   for (const {
     node,
     label,
     words: [verb, what],
-  } of deeds) {
+  } of activities) {
     const rest = label.instance === '1' ? what : `${what} (${instanceText(label)})`;
     if (!groups.has(verb + rest)) groups.set(verb + rest, { verb, rest, nodes: new Set() });
     groups.get(verb + rest)!.nodes.add(node);
@@ -44,7 +47,7 @@ export function outcome(
 }
 
 /** The ballots through which a `prepares` step has climbed are told as one. */
-function deedsIn(said: readonly Said<Label>[], step: TraceStep): Deed[] {
+function activitiesIn(said: readonly Said<Label>[], step: TraceStep): Activity[] {
   const answered = said.findIndex(({ label }) => label.is !== 'prepare' && !('how' in label && label.how === 'own'));
   const climb =
     step.type === 'prepare'
@@ -57,7 +60,7 @@ function deedsIn(said: readonly Said<Label>[], step: TraceStep): Deed[] {
   });
 }
 
-function wordsOf(label: Label): Deed['words'] {
+function wordsOf(label: Label): Activity['words'] {
   switch (label.is) {
     case 'prepare':
       return ['begin', `ballot ${ballotText(label)}`];
@@ -78,9 +81,9 @@ function wordsOf(label: Label): Deed['words'] {
 }
 
 /** Tells of the labelled messages to which their receivers have said nothing. */
-function quietDeeds(view: ProgramView, said: readonly Said<Label>[], reactions: readonly Reaction[]): Deed[] {
+function quietActivities(view: ProgramView, said: readonly Said<Label>[], reactions: readonly Reaction[]): Activity[] {
   return reactions.flatMap(({ node, input, sent }) =>
-    (input === null || sent.length > 0 ? [] : labelsOn(input)).flatMap((label): Deed[] => {
+    (input === null || sent.length > 0 ? [] : labelsOn(input)).flatMap((label): Activity[] => {
       const { is } = label;
       if (is === 'prepare' || is === 'accept')
         return [{ node, label, words: ['send', `no reply to ${is} ${ballotText(label)}`] }];

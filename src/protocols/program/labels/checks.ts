@@ -166,13 +166,13 @@ function onLearned(facts: LabelFacts, at: LabelAt<LearnedLabel>): Findings {
   const history = historyOf(facts, instance);
   const first = history.learned ?? at;
   change(facts, instance, { learned: first });
-  const deed = ({ node, label }: typeof at): string => `${nameOf(node)} learned ${quotedValue(label.value)}`;
+  const action = ({ node, label }: typeof at): string => `${nameOf(node)} learned ${quotedValue(label.value)}`;
   const isValid = !facts.instances || history.asked.includes(value);
   return {
     LearnedChosen: learnedChosen(history, at, quorumOf(facts, 'phase2')),
-    Validity: isValid ? null : { text: `${deed(at)}, which nobody had asked for`, evidence: [] },
+    Validity: isValid ? null : { text: `${action(at)}, which nobody had asked for`, evidence: [] },
     Agreement:
-      first.label.value === value ? null : { text: `${deed(first)}, but later ${deed(at)}`, evidence: [first] },
+      first.label.value === value ? null : { text: `${action(first)}, but later ${action(at)}`, evidence: [first] },
   };
 }
 

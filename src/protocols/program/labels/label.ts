@@ -87,10 +87,10 @@ export function voteText(vote: OwnBallot & { readonly value?: string }): string 
 
 /** Words a label to follow its node's name. */
 export function labelText(label: Label): string {
-  return `${deedOf(label)} (${instanceText(label)}${'inferred' in label ? ', inferred' : ''})`;
+  return `${actionText(label)} (${instanceText(label)}${'inferred' in label ? ', inferred' : ''})`;
 }
 
-function deedOf(label: Label): string {
+function actionText(label: Label): string {
   switch (label.is) {
     case 'prepare':
       return `asks for a promise of ${ballotText(label)}`;

@@ -64,14 +64,14 @@ export function labelClauses(step: Step, { who }: Wording, slot: number): { hear
     if (label.is === 'learned') return placed(`reports that ${shownValue(label.value)} is chosen`, label);
     const sent = step.sent.filter(({ message }) => message.labels?.some((one) => keyOf(one) === keyOf(label)));
     const to = new Set([...(label.how === 'own' ? [step.node] : []), ...sent.flatMap((one) => one.to)]);
-    const deed = deedOf(label, label.how === 'saved' ? 'itself' : who([...to]));
+    const action = actionText(label, label.how === 'saved' ? 'itself' : who([...to]));
     const source = label.inferred ? 'inferred: ' : label.how === 'saved' ? 'from before its crash: ' : '';
-    return placed(source + deed, label);
+    return placed(source + action, label);
   });
   return { heard, said };
 }
 
-function deedOf(label: BallotLabel, to: string): string {
+function actionText(label: BallotLabel, to: string): string {
   const { is, vote, promised } = label;
   const [ballot, value] = [ballotOf(label), shownValue(label.value)];
   switch (is) {

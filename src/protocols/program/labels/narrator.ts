@@ -1,12 +1,12 @@
 /** The log of a program that decides values, by role and instance. */
-import type { Deed } from '#protocols/kit/face/deed.ts';
+import type { Activity } from '#protocols/kit/face/activity.ts';
 import { messageIn, type Narrator, type NodeStep } from '#protocols/kit/face/narrator.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { formatRank } from '#protocols/kit/votes/rank.ts';
-import { instanceDeeds } from '../../paxos-family/narration.ts';
+import { instanceActivities } from '../../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../../paxos-family/view.ts';
 import type { ProgramMessage } from '../messages.ts';
-import { programClauses, programDeeds, programNarrator } from '../narrator.ts';
+import { programClauses, programActivities, programNarrator } from '../narrator.ts';
 import { instanceText, type Label, type LabelKind } from './label.ts';
 import { saidIn, shownValue } from './narration.ts';
 import { phases } from './phases.ts';
@@ -42,29 +42,29 @@ function slotOf(step: Step): number {
   return (askedIn(step) ?? messageIn(step)?.labels?.[0] ?? saidIn(step)[0])?.slot ?? 0;
 }
 
-function labelDeed(step: Step, label: Label): Deed {
+function labelActivity(step: Step, label: Label): Activity {
   const { slot, value = '' } = label;
-  if (label.is === 'learned') return instanceDeeds.learned({ slot, value });
+  if (label.is === 'learned') return instanceActivities.learned({ slot, value });
   const rank = shownRank(label);
   // A program's ballot need not name its proposer.
   const proposer = label.how === 'sent' && step.input.type === 'message' ? step.input.from : rank.node;
   switch (label.is) {
     case 'prepare':
-      return instanceDeeds.prepare(slot, rank, askedIn(step)?.value);
+      return instanceActivities.prepare(slot, rank, askedIn(step)?.value);
     case 'promise':
-      return instanceDeeds.promise(slot, rank, proposer, label.vote?.value);
+      return instanceActivities.promise(slot, rank, proposer, label.vote?.value);
     case 'accept':
-      return instanceDeeds.accept({ slot, value, rank });
+      return instanceActivities.accept({ slot, value, rank });
     case 'accepted':
-      return instanceDeeds.accepted({ slot, value, rank });
+      return instanceActivities.accepted({ slot, value, rank });
     case 'nack':
-      return instanceDeeds.nack(slot, rank, proposer);
+      return instanceActivities.nack(slot, rank, proposer);
   }
 }
 
 /** An instance that has a key instead of a number gets no heading, and its tries cannot be told from those of another. */
-function placedDeed(step: Step, label: Label): Deed {
-  const own = labelDeed(step, label);
+function placedActivity(step: Step, label: Label): Activity {
+  const own = labelActivity(step, label);
   return label.slot > 0 ? own : { words: [...own.words, 'in', instanceText(label)] };
 }
 
@@ -92,7 +92,7 @@ export const decidingProgramNarrator: Narrator<ProgramMessage> = {
       ...step.replies.map(({ ok, text }) => (ok ? 'answers the client' : `answers: ${namedText(text)}`)),
     ];
   },
-  deeds: (step) => [...saidIn(step).map((label) => placedDeed(step, label)), ...programDeeds(step)],
+  activities: (step) => [...saidIn(step).map((label) => placedActivity(step, label)), ...programActivities(step)],
   slotOf,
   state({ slots }, up) {
     const latest = (textOf: (slot: PaxosSlot) => string | null, none: string): string => {

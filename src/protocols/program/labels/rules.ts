@@ -111,10 +111,10 @@ export function oneValuePerBallot({ proposals, votes }: InstanceHistory, at: Lab
   const { ballot, value } = at.label;
   const other = [...inBallot(proposals, ballot), ...inBallot(votes, ballot)].find(({ label }) => label.value !== value);
   if (other === undefined) return null;
-  const deed = ({ label }: LabelAt) =>
+  const action = ({ label }: LabelAt) =>
     `${label.is === 'accept' ? 'proposed' : 'accepted'} ${quotedValue(label.value!)}`;
   const who = other.node === at.node ? 'it' : nameOf(other.node);
-  const text = `${nameOf(at.node)} ${deed(at)} in ballot ${ballotText(at.label)}, in which ${who} had ${deed(other)}`;
+  const text = `${nameOf(at.node)} ${action(at)} in ballot ${ballotText(at.label)}, in which ${who} had ${action(other)}`;
   return { text, evidence: [other] };
 }
 
@@ -150,8 +150,8 @@ function lowestTruthful({ proposals, lowest }: InstanceHistory, at: LabelAt): Br
     (ballotKey(label.ballot) === key && node !== stated.node && label.value === stated.label.value);
   const rival = (stated === at ? sortedValues(proposals).flat() : [at]).find(isRival);
   if (rival === undefined) return null;
-  const deed = ballotKey(rival.label.ballot) < key ? `the lower ballot ${ballotText(rival.label)}` : 'that ballot too';
-  const text = `${nameOf(stated.node)} proposed ${voteText(stated.label)} without phase 1, as the owner of the lowest ballot, but ${nameOf(rival.node)} proposed in ${deed}`;
+  const which = ballotKey(rival.label.ballot) < key ? `the lower ballot ${ballotText(rival.label)}` : 'that ballot too';
+  const text = `${nameOf(stated.node)} proposed ${voteText(stated.label)} without phase 1, as the owner of the lowest ballot, but ${nameOf(rival.node)} proposed in ${which}`;
   return { text, evidence: [stated === at ? rival : stated], isCertain: true, restsOnOrder: true };
 }
 

@@ -24,13 +24,13 @@ export function violationLines(world: World, violations: readonly ViolationWorld
 function causeText(world: World, violations: readonly ViolationWorld[], harm: ViolationWorld | null): string | null {
   const first = violations[0]!;
   const telling = tellViolations({ name: world.protocol }, foundWith(world, violations, first));
-  const earlier = earlierMistake(world.steps, first, telling.deed);
+  const earlier = earlierMistake(world.steps, first, telling.action);
   const assumption = world.mutant == null && world.breach !== CHECK_FAILED && world.breach;
   const reason = assumption ? `${capital(namedText(assumption))}.` : '';
   if (earlier === null && telling.cause === harm) return reason || null;
-  const { deed, rule } = earlier ?? telling;
+  const { action, rule } = earlier ?? telling;
   const where = earlier ? `step ${earlier.step}` : whereText(world, telling.cause);
-  return [`${where}:`, reason, deed, rule && ruleSentence(rule)].filter(Boolean).join(' ');
+  return [`${where}:`, reason, action, rule && ruleSentence(rule)].filter(Boolean).join(' ');
 }
 
 function whereText(world: World, violation: ViolationWorld): string {

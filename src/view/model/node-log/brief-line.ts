@@ -1,7 +1,7 @@
 /** A short line of the log beside the stage, and how it is written. */
 import type { World } from '#cluster/world/world.ts';
 import type { Claim } from '#protocols/kit/face/claim.ts';
-import type { ValueWord, Word } from '#protocols/kit/face/deed.ts';
+import type { ValueWord, Word } from '#protocols/kit/face/activity.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';

@@ -12,11 +12,11 @@ import { eventLine, type BriefLine, type Telling } from './brief-line.ts';
 import type { LineText } from './line-text.ts';
 import { standsAt, type LogLine } from './line.ts';
 import type { LogLines } from './log-lines.ts';
-import { MergedDeeds, type ToldDeed } from './merged-deeds.ts';
+import { MergedActivities, type ToldActivity } from './merged-activities.ts';
 import { narratorsOf } from './narrators.ts';
 import { decisionLines, discardLines, violationLines } from './outcome-lines.ts';
 import { defeatLines, requestLine, type RequestContext } from './request-lines.ts';
-import { deedsOf } from './step-deeds.ts';
+import { activitiesOf } from './step-activities.ts';
 
 export interface BriefContext extends RequestContext, Pick<SessionInfo, 'proven'> {
   /** The node whose own log this is. It has that node's minor steps too, and no decisions. */
@@ -34,7 +34,7 @@ export interface Stretch {
 }
 
 interface ReadLine {
-  readonly deeds: readonly ToldDeed[];
+  readonly activities: readonly ToldActivity[];
   /** The line of the request or restart with which the step begins. */
   readonly opening: BriefLine | null;
 }
@@ -55,16 +55,16 @@ export class BriefLog {
   lines(log: LogLines, { world, periods, from = 0, until = Infinity }: Stretch): BriefLine[] {
     const { only, proven } = this.#context;
     const indexOf = (seq: number): number => countBelow(log.lines, seq, (line) => line.seq);
-    const merged = new MergedDeeds(only !== null, log.first <= from);
+    const merged = new MergedActivities(only !== null, log.first <= from);
     const [openings, violations]: [BriefLine[], LogLine[]] = [[], []];
     for (const line of log.lines.slice(indexOf(from), indexOf(until))) {
       if (line.kind === 'gossip' || !standsAt(line, until)) continue;
       if (line.kind === 'violation') violations.push(line);
       else {
-        const { deeds, opening } = this.#readLine(line);
+        const { activities, opening } = this.#readLine(line);
         if (opening !== null) openings.push(opening);
         if (opening?.tone === 'act') merged.close();
-        for (const [index, deed] of deeds.entries()) merged.take(line, deed, index);
+        for (const [index, activity] of activities.entries()) merged.take(line, activity, index);
       }
     }
     const first = Math.max(from, log.first);
@@ -88,7 +88,7 @@ export class BriefLog {
   #readLine(line: LogLine): ReadLine {
     let read = this.#read.get(line);
     if (read === undefined) {
-      read = line.kind === 'act' ? { deeds: [], opening: this.#actLine(line) } : this.#readStep(line);
+      read = line.kind === 'act' ? { activities: [], opening: this.#actLine(line) } : this.#readStep(line);
       this.#read.set(line, read);
     }
     return read;
@@ -108,18 +108,18 @@ export class BriefLog {
 
   #readStep(line: LogLine): ReadLine {
     const { only, textOf } = this.#context;
-    const deeds = deedsOf(this.#protocol, this.#narrators(line.node!), line);
+    const activities = activitiesOf(this.#protocol, this.#narrators(line.node!), line);
     // Replies that have led to nothing are news only as part of a try.
-    const all = line.kind === 'count' ? deeds.filter(({ tryOf }) => tryOf !== undefined) : deeds;
+    const all = line.kind === 'count' ? activities.filter(({ tryOf }) => tryOf !== undefined) : activities;
     const { event: start, lost } = line.rows.find(({ event }) => event.type === 'start') ?? {};
     const opening =
       start?.type === 'start' && start.disk !== 'new'
         ? eventLine('act', line, () => ({ words: [faultSentence(start, lost)] }), { steps: [line], end: line.end })
         : requestLine(line, this.#context);
-    if (only === null || all.length > 0 || opening !== null) return { opening, deeds: all };
+    if (only === null || all.length > 0 || opening !== null) return { opening, activities: all };
     // A node's own log has each of its steps. One without a short form is told in full.
     const { text, slot } = textOf(line);
-    return { opening, deeds: [{ key: `${slot} ${text}`, words: [text], slot, isMinor: true }] };
+    return { opening, activities: [{ key: `${slot} ${text}`, words: [text], slot, isMinor: true }] };
   }
 }
 

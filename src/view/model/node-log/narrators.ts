@@ -1,19 +1,19 @@
 /** Chooses who words a node's steps. */
-import { deed } from '#protocols/kit/face/deed.ts';
+import { activity } from '#protocols/kit/face/activity.ts';
 import { alike, effectsOf, type Narrator, type Recall } from '#protocols/kit/face/narrator.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { gossipIn, isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { clientClauses, clientDeeds } from '#protocols/log-service/narration.ts';
+import { clientClauses, clientActivities } from '#protocols/log-service/narration.ts';
 
 /** A narrator that has the defaults of what it leaves out. */
-export type FullNarrator = Narrator & Required<Pick<Narrator, 'isGossip' | 'deeds'>>;
+export type FullNarrator = Narrator & Required<Pick<Narrator, 'isGossip' | 'activities'>>;
 
 const CLIENT: Recall = { role: 'client' };
 const clientNarrator: FullNarrator = {
   recall: () => CLIENT,
   tell: clientClauses,
-  deeds: clientDeeds,
+  activities: clientActivities,
   isGossip: () => false,
 };
 
@@ -42,9 +42,11 @@ export function narratorsOf(protocol: AnyProtocol): (node: NodeId) => FullNarrat
   const gossip = gossipIn(protocol.messages);
   const ofServers: FullNarrator = {
     isGossip: (message) => gossip.has(protocol.kindOf(message)),
-    deeds: ({ sent }) =>
+    activities: ({ sent }) =>
       sent.flatMap(({ message }) =>
-        gossip.has(protocol.kindOf(message)) ? [] : deed('send', [protocol.messages[protocol.kindOf(message)]!.name]),
+        gossip.has(protocol.kindOf(message))
+          ? []
+          : activity('send', [protocol.messages[protocol.kindOf(message)]!.name]),
       ),
     ...(kitNamed(protocol.name).narrator ?? plainNarrator(protocol)),
   };

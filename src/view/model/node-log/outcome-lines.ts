@@ -4,7 +4,7 @@ import type { SessionInfo } from '#cluster/events/frames.ts';
 import { breachOf, tellViolations } from '#cluster/world/violations.ts';
 import type { ChosenWorld, World } from '#cluster/world/world.ts';
 import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
-import type { Word } from '#protocols/kit/face/deed.ts';
+import type { Word } from '#protocols/kit/face/activity.ts';
 import { inRank, type Face } from '#protocols/kit/face/face.ts';
 import { slotsText } from '#protocols/kit/face/narrator.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';

@@ -2,7 +2,7 @@
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { UserRequest, World } from '#cluster/world/world.ts';
-import type { Word } from '#protocols/kit/face/deed.ts';
+import type { Word } from '#protocols/kit/face/activity.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import { decisionFor } from '../endings.ts';
@@ -11,7 +11,7 @@ import { slotWord } from '../words.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventLine, type BriefLine, type Telling } from './brief-line.ts';
 import type { LogLine } from './line.ts';
-import { wantedIn } from './step-deeds.ts';
+import { wantedIn } from './step-activities.ts';
 
 export interface RequestContext {
   readonly header: Pick<RunHeader, 'script'>;

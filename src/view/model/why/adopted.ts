@@ -26,13 +26,13 @@ export function whyAdopted(context: WhyContext, slot: number): Explanation | nul
   const votes = trace.signs.filter((one) => one.type === 'voted' && one.slot === slot && sameRank(one.rank!, rank));
   const voted = hadVoted({ slot, nodes: votes.map(({ node }) => node), value, rank }, face, false, '');
   const name = valueInSentence(face, value);
-  const deed = isOthers(adoption) ? `adopt ${name}` : `ask for ${name} again`;
+  const action = isOthers(adoption) ? `adopt ${name}` : `ask for ${name} again`;
   const asked = say`${askedFor({ slot, rank, value }, face, 'asked for')}${wantedBy(rank.node, wanted, value)}.`;
   const earlier =
     chosen &&
     say` That value was ${face.words.chosen} already: ${quorumVoted(groundsOf(chosen, null), protocol, namesOf)}.`;
   return {
-    title: `Why did ${nameOf(rank.node)} ${deed}${slotSuffix(world, slot)}?`,
+    title: `Why did ${nameOf(rank.node)} ${action}${slotSuffix(world, slot)}?`,
     summary: say`Because ${reportedItsVote(forcing, face)}.${earlier ?? ''}`,
     reasons: [
       ...votes.slice(-1).map((last) =>

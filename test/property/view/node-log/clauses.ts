@@ -57,7 +57,7 @@ const RECEIPTS = [
 ].map(([pattern]) => new RegExp(pattern));
 
 /** A clause that says that something else happened, and the type of event. */
-const DEEDS = [
+const ACTIONS = [
   [/^(?:saves|appends|logs|adopts|begins epoch|starts term|enters term|follows \S+ in|accepts slot)/, 'save'],
   [/(?:is|are) (?:chosen|committed)(?: in instance.*)?$|^commits (?:entr|transaction)/, 'chosen'],
   [/^(?:commits|aborts) "|^reports .* as committed/, 'decided'],
@@ -101,7 +101,7 @@ function expectClause(clause, line, own, servers) {
     expect(senders, said).toEqual(expect.arrayContaining(nodesIn(from, line.node) ?? [expect.any(String)]));
     checked = 1;
   }
-  for (const [pattern, types] of DEEDS) {
+  for (const [pattern, types] of ACTIONS) {
     if (!pattern.test(clause) || clause.startsWith('answers the client:')) continue;
     expect(
       own.some(({ type }) => types.split('|').includes(type)),

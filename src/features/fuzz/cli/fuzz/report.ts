@@ -156,9 +156,9 @@ export function describeFinding(protocol: string, finding: FuzzFinding): string 
   const parts = (given: typeof now): string =>
     `${plural(given.nodes, 'node')}, ${plural(given.commands, 'command')}, ${plural(given.packets, 'packet')}, ${given.events} events`;
   const sizes = before === null ? parts(now) : `${parts(now)}; before it was shrunk ${parts(before)}`;
-  const { deed, rule, details } = findingText(protocol, finding);
+  const { action, rule, details } = findingText(protocol, finding);
   const lines = [
-    `seed ${seed}: ${deed}`,
+    `seed ${seed}: ${action}`,
     rule,
     ...details,
     sizes,

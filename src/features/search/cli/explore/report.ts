@@ -62,8 +62,8 @@ export function exploreText(
     const { check, text, steps, finding } = counterexample;
     const { names, protocol } = finding.run.header;
     withNames(names, () => {
-      const { deed, rule } = violationText(protocol, { check, text, slot: finding.violation.slot });
-      lines.push(deed, ...(rule === '' ? [] : [rule]));
+      const { action, rule } = violationText(protocol, { check, text, slot: finding.violation.slot });
+      lines.push(action, ...(rule === '' ? [] : [rule]));
       lines.push(...steps.map((step, index) => `${String(index + 1).padStart(4)}  ${namedText(step)}`));
     });
     if (trace !== null)

@@ -39,9 +39,9 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
     if (step.type === 'prepare' && reply.did === 'promise' && reply.heardBy.has(step.node)) untold.delete(reply);
   const mistakes = now.replies.flatMap((reply) => mistakeIn(reply, model) ?? []);
   if (mistakes.length > 0 && !outcome.includes('That breaks ')) untold.add('a broken rule');
-  const isMistake = (names: string, request: string, deed: string): boolean =>
+  const isMistake = (names: string, request: string, action: string): boolean =>
     nodesIn(names).every((node) =>
-      mistakes.some(({ reply, did }) => reply.node === node && requestText(reply) === request && did.test(deed)),
+      mistakes.some(({ reply, did }) => reply.node === node && requestText(reply) === request && did.test(action)),
     );
   const tells = (facts: readonly unknown[]): boolean => facts.map((fact) => untold.delete(fact)).length > 0;
   const sentences = outcome.slice(0, -1).split('. ').flatMap(forEachNode);
@@ -79,7 +79,7 @@ export function faultsIn(outcome: string, model: PaperTrace, step: TraceStep, st
       ],
       [
         /^On n\d+’s (\w+ [\d.]+).*?, ((?:n\d+(?:, | and )?)+) (.*)/,
-        (request, names, deed) => isMistake(names, request, deed),
+        (request, names, action) => isMistake(names, request, action),
       ],
       // A later consequence of a mistake, in the words of the check that finds it.
       [/^n\d+ (?:had )?[a-z]+ed .* in instance \d/, () => model.setup.mutant !== undefined],

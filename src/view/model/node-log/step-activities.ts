@@ -1,7 +1,7 @@
-/** Reads the deeds of a step: its narrator's, and those that all protocols word alike. */
+/** Reads the activities of a step: its narrator's, and those that all protocols word alike. */
 import { operationKey, type World } from '#cluster/world/world.ts';
 import { joined, say } from '#protocols/kit/face/claim.ts';
-import { deed, IS, type Deed } from '#protocols/kit/face/deed.ts';
+import { activity, IS, type Activity } from '#protocols/kit/face/activity.ts';
 import { effectsOf } from '#protocols/kit/face/narrator.ts';
 import { isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { isUserSession } from '#protocols/log-service/operation.ts';
@@ -13,29 +13,31 @@ import { mustPropose, reportedItsVote } from '../phases.ts';
 import type { Telling } from './brief-line.ts';
 import { wordingOf } from './line-text.ts';
 import type { LogLine } from './line.ts';
-import type { ToldDeed } from './merged-deeds.ts';
+import type { ToldActivity } from './merged-activities.ts';
 import type { FullNarrator } from './narrators.ts';
 import { RELAYED } from './node-lines.ts';
 import { readLoggedStep, type ReadStep } from './read-step.ts';
 
-export function deedsOf(protocol: AnyProtocol, narrator: FullNarrator, line: LogLine): ToldDeed[] {
+export function activitiesOf(protocol: AnyProtocol, narrator: FullNarrator, line: LogLine): ToldActivity[] {
   const whole = readLoggedStep(protocol, line.node!, line.rows);
   const step = { ...whole, sent: whole.sent.filter(({ message }) => !narrator.isGossip(message, whole.input)) };
   const slot = narrator.slotOf?.(step) ?? 0;
   const isRefusal = ({ ok }: ReadStep['replies'][0]): boolean => !ok && !isClient(step.node);
-  const own = narrator.deeds(step, wordingOf(protocol, line, step, []));
-  const all: Deed[] = [
-    // A step By hand asks for one phase of a slot, and the node's own deed says the same.
-    ...(slot > 0 && own.length > 0 && step.input.type === 'request' ? [] : openingDeeds(protocol, line, step)),
+  const own = narrator.activities(step, wordingOf(protocol, line, step, []));
+  const all: Activity[] = [
+    // A step By hand asks for one phase of a slot, and the node's own activity says the same.
+    ...(slot > 0 && own.length > 0 && step.input.type === 'request' ? [] : openingActivities(protocol, line, step)),
     ...own,
     ...step.replies
       .filter(isRefusal)
       .map(({ outcome }) =>
-        outcome === 'unknown' ? deed('give', ['up a request'], { slot }) : deed('refuse', ['a request'], { slot }),
+        outcome === 'unknown'
+          ? activity('give', ['up a request'], { slot })
+          : activity('refuse', ['a request'], { slot }),
       ),
   ];
   const read = effectsOf(step, 'return').find(({ session }) => isUserSession(session));
-  const keyed = all.map((one): ToldDeed => {
+  const keyed = all.map((one): ToldActivity => {
     const key = JSON.stringify(one);
     const { asks } = one;
     if (asks !== undefined) return { ...one, key, revise: (world) => forced(world, one, asks) };
@@ -47,13 +49,13 @@ export function deedsOf(protocol: AnyProtocol, narrator: FullNarrator, line: Log
   return [...new Map(keyed.map((one) => [one.key, one])).values()];
 }
 
-function openingDeeds(protocol: AnyProtocol, { rows }: LogLine, { input }: ReadStep): Deed[] {
+function openingActivities(protocol: AnyProtocol, { rows }: LogLine, { input }: ReadStep): Activity[] {
   const start = rows.find(({ event }) => event.type === 'start')?.event;
   if (start?.type === 'start')
-    return start.disk === 'new' ? [deed('start', [], isClient(start.node) ? { isMinor: true } : {})] : [];
+    return start.disk === 'new' ? [activity('start', [], isClient(start.node) ? { isMinor: true } : {})] : [];
   if (input.type !== 'request' || RELAYED.includes(input.request.type) || wantedIn(input.request) !== undefined)
     return [];
-  return [deed(IS, ['asked to', protocol.describeRequest(input.request)])];
+  return [activity(IS, ['asked to', protocol.describeRequest(input.request)])];
 }
 
 /** Returns the value or operation that a request asks for. */
@@ -65,8 +67,8 @@ export function wantedIn<Wanted = string>(request: object): Wanted | undefined {
 /** Says whose vote forced the value of a request of phase 2, unless the proposer wanted that value anyway. */
 function forced(
   world: World,
-  { words, slot: heading }: Deed,
-  { slot, rank, value }: NonNullable<Deed['asks']>,
+  { words, slot: heading }: Activity,
+  { slot, rank, value }: NonNullable<Activity['asks']>,
 ): Partial<Telling> {
   const attempts = new AttemptList(world, slot);
   const attempt = attempts

@@ -1,8 +1,8 @@
-/** A deed is the short form of a step: a verb and its arguments. The same deed of several nodes makes one line. */
+/** An activity is the short form of a step: a verb and its arguments. Equal activities of several nodes share a line. */
 import type { NodeId } from '../protocol.ts';
 import type { Rank } from '../votes/rank.ts';
 
-/** A word that agrees with the number of nodes that did the deed. */
+/** A word that agrees with the number of nodes that did the activity. */
 export interface Agreeing {
   readonly one: string;
   readonly many: string;
@@ -18,24 +18,24 @@ export interface ValueWord {
 /** Words are joined by spaces, except before punctuation. A string is shown as it is. */
 export type Word = string | Agreeing | ValueWord | { readonly node: NodeId };
 
-export interface Deed {
+export interface Activity {
   readonly words: readonly Word[];
   /** What the line is listed under: a slot that is decided on its own, or else the term of a log. */
   readonly slot?: number;
   readonly rank?: Rank;
-  /** The deed begins a try of its node. A later try in the same slot takes its place. */
+  /** The activity begins a try of its node. A later try in the same slot takes its place. */
   readonly tries?: 'first' | 'again';
   /** Shorter words for a try that has folded earlier ones, to leave room for their number. */
   readonly retried?: readonly Word[];
   /** @default the role that took the step */
   readonly role?: string;
-  /** The node's tries are over, although the log of all nodes may not list this deed. */
+  /** The node's tries are over, although the log of all nodes may not list this activity. */
   readonly endsTries?: true;
-  /** The node whose try the deed answers or continues. It folds with that try. */
+  /** The node whose try the activity answers or continues. It folds with that try. */
   readonly tryOf?: NodeId;
   /** A try that was refused is part of a duel, whose first tries stay in sight. */
   readonly isSetback?: true;
-  /** The request of phase 2 that the deed makes. An earlier vote may have forced its value. */
+  /** The request of phase 2 that the activity makes. An earlier vote may have forced its value. */
   readonly asks?: ValueWord & { readonly rank: Rank };
   /** Only the node's own log lists it. */
   readonly isMinor?: true;
@@ -49,11 +49,15 @@ export function verb(many: string): Agreeing {
 export const IS: Agreeing = { one: 'is', many: 'are' };
 
 /** @param action a regular verb, as it follows several nodes */
-export function deed(action: string | Agreeing, words: readonly Word[] = [], more: Omit<Deed, 'words'> = {}): Deed {
+export function activity(
+  action: string | Agreeing,
+  words: readonly Word[] = [],
+  more: Omit<Activity, 'words'> = {},
+): Activity {
   return { words: [typeof action === 'string' ? verb(action) : action, ...words], ...more };
 }
 
 /** A node's own note, as it was written. */
-export function noted(text: string, more: Omit<Deed, 'words'> = {}): Deed {
+export function noted(text: string, more: Omit<Activity, 'words'> = {}): Activity {
   return { words: [text], ...more };
 }

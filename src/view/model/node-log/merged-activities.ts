@@ -1,15 +1,15 @@
-/** Merges the same deed of several nodes into one line, and folds a node's tries into its latest. */
+/** Merges the same activity of several nodes into one line, and folds a node's tries into its latest. */
 import type { World } from '#cluster/world/world.ts';
-import type { Deed, Word } from '#protocols/kit/face/deed.ts';
+import type { Activity, Word } from '#protocols/kit/face/activity.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 import type { BriefLine, Telling } from './brief-line.ts';
 import type { LogLine } from './line.ts';
 
-export interface ToldDeed extends Deed {
-  /** Equal for deeds that may share a line. */
+export interface ToldActivity extends Activity {
+  /** Equal for activities that may share a line. */
   readonly key: string;
-  /** Adds to the deed's words, or replaces them. */
+  /** Adds to the activity's words, or replaces them. */
   readonly revise?: (world: World) => Partial<Telling>;
 }
 
@@ -39,16 +39,16 @@ const SPREAD_US = 1_000_000;
 const DUEL_TRIES_KEPT = 3;
 const FOLDED_STEPS_MAX = 8;
 
-const placeOf = ({ slot = 0 }: Deed, node: NodeId): string => `${slot} ${node}`;
+const placeOf = ({ slot = 0 }: Activity, node: NodeId): string => `${slot} ${node}`;
 
 function ordinalText(number: number): string {
   const isTeen = Math.floor(number / 10) % 10 === 1;
   return `${number}${(!isTeen && ['', 'st', 'nd', 'rd'][number % 10]) || 'th'}`;
 }
 
-export class MergedDeeds {
+export class MergedActivities {
   readonly #lines: OpenLine[] = [];
-  /** The latest line of each deed. */
+  /** The latest line of each activity. */
   readonly #open = new Map<string, OpenLine>();
   /** By node and slot: the position of its latest line, and its latest try. */
   readonly #positions = new Map<string, number>();
@@ -79,44 +79,44 @@ export class MergedDeeds {
     for (const one of this.#tries.values()) one.isKept = true;
   }
 
-  take(step: LogLine, deed: ToldDeed, index: number): void {
+  take(step: LogLine, activity: ToldActivity, index: number): void {
     const node = step.node!;
-    const place = placeOf(deed, node);
-    if (deed.endsTries) {
+    const place = placeOf(activity, node);
+    if (activity.endsTries) {
       this.#tries.delete(place);
       this.#ended?.add(place);
     }
-    if (deed.isMinor && !this.#isOwnLog) return;
-    if (deed.tries !== undefined) return this.#begin(step, deed, index, place);
-    if (this.#isOwnLog && (deed.tryOf ?? node) !== node) return this.#answer(step, deed, index);
-    if (deed.tryOf === undefined && !deed.isMinor) this.#answers.clear();
-    const same = this.#open.get(deed.key);
+    if (activity.isMinor && !this.#isOwnLog) return;
+    if (activity.tries !== undefined) return this.#begin(step, activity, index, place);
+    if (this.#isOwnLog && (activity.tryOf ?? node) !== node) return this.#answer(step, activity, index);
+    if (activity.tryOf === undefined && !activity.isMinor) this.#answers.clear();
+    const same = this.#open.get(activity.key);
     // Joining a line above the node's latest would tell its steps out of order.
     const earliest = Math.max(this.#positions.get(place) ?? 0, this.#lines.length - JOINS_WITHIN);
     const joins = same !== undefined && !same.isFolded && same.position >= earliest;
-    const line = joins ? same : this.#add(step, deed, index, []);
+    const line = joins ? same : this.#add(step, activity, index, []);
     if (!line.nodes.includes(node)) line.nodes.splice(line.nodes.findLastIndex((one) => one < node) + 1, 0, node);
     if (line.steps.at(-1) !== step) line.steps.push(step);
     line.end = step.end;
-    this.#open.set(deed.key, line);
+    this.#open.set(activity.key, line);
     this.#positions.set(place, line.position);
-    const own = this.#tries.get(placeOf(deed, deed.tryOf ?? node));
+    const own = this.#tries.get(placeOf(activity, activity.tryOf ?? node));
     if (own === undefined) return;
-    if (deed.tryOf === undefined) own.isKept ||= !deed.isMinor;
+    if (activity.tryOf === undefined) own.isKept ||= !activity.isMinor;
     else if (!joins) own.lines.push(line);
-    own.isRefused ||= deed.isSetback === true;
+    own.isRefused ||= activity.isSetback === true;
   }
 
-  #begin(step: LogLine, deed: ToldDeed, index: number, place: string): void {
-    const before = deed.tries === 'first' ? undefined : this.#tries.get(place);
+  #begin(step: LogLine, activity: ToldActivity, index: number, place: string): void {
+    const before = activity.tries === 'first' ? undefined : this.#tries.get(place);
     const streak = before?.isKept === false ? before.streak + 1 : 1;
     const folded = streak > (before?.isRefused ? DUEL_TRIES_KEPT : 1) ? before : undefined;
-    const ordinal = deed.tries === 'first' ? 1 : before?.ordinal ? before.ordinal + 1 : 0;
+    const ordinal = activity.tries === 'first' ? 1 : before?.ordinal ? before.ordinal + 1 : 0;
     const count = (folded?.count ?? 0) + 1;
     const isPartial = before ? streak > 1 && before.isPartial : ordinal === 0 && this.#ended?.has(place) === false;
     const times = `(${count}${isPartial ? ' or more' : ''} tries)`;
     const tries = ordinal > 1 ? [`, its ${ordinalText(ordinal)} try`] : count > 1 ? [times] : [];
-    const line = this.#add(step, deed, index, tries);
+    const line = this.#add(step, activity, index, tries);
     for (const earlier of folded?.lines ?? []) earlier.isFolded = true;
     line.nodes.push(step.node!);
     line.steps.push(...(folded?.lines[0]!.steps.slice(-FOLDED_STEPS_MAX) ?? []), step);
@@ -125,21 +125,21 @@ export class MergedDeeds {
   }
 
   /** A node's own log lacks the tries of the others, so its answers to them fold by themselves. */
-  #answer(step: LogLine, deed: ToldDeed, index: number): void {
-    const key = JSON.stringify([deed.slot, deed.tryOf, deed.words[0]]);
+  #answer(step: LogLine, activity: ToldActivity, index: number): void {
+    const key = JSON.stringify([activity.slot, activity.tryOf, activity.words[0]]);
     const before = this.#answers.get(key);
     const count = (before?.count ?? 0) + 1;
-    const line = this.#add(step, deed, index, before ? [`(${ordinalText(count)} in a row)`] : []);
+    const line = this.#add(step, activity, index, before ? [`(${ordinalText(count)} in a row)`] : []);
     if (before) before.line.isFolded = true;
     line.nodes.push(step.node!);
     line.steps.push(...(before?.line.steps.slice(-FOLDED_STEPS_MAX) ?? []), step);
     this.#answers.set(key, { line, count });
-    this.#positions.set(placeOf(deed, step.node!), line.position);
+    this.#positions.set(placeOf(activity, step.node!), line.position);
   }
 
-  #add({ seq, at, end }: LogLine, deed: ToldDeed, index: number, tries: readonly Word[]): OpenLine {
-    const { slot, rank, role, revise } = deed;
-    const words = (tries.length > 0 && deed.retried) || deed.words;
+  #add({ seq, at, end }: LogLine, activity: ToldActivity, index: number, tries: readonly Word[]): OpenLine {
+    const { slot, rank, role, revise } = activity;
+    const words = (tries.length > 0 && activity.retried) || activity.words;
     const line: OpenLine = {
       key: `${seq} ${index}`,
       seq,
