@@ -1,7 +1,7 @@
 // npm run bench: set-up, build, then every test/bench/*.bench.ts, and a table of what they measured.
 //   npm run bench -- --json       the figures as JSON, on standard output and nothing else there
 //   npm run bench -- --only NAME  that bench, or those whose name contains NAME; several with commas
-//   npm run bench -- --rows REGEX only the rows whose name matches, in the benches growth, multipaxos, paxos-mistakes and window
+//   npm run bench -- --rows REGEX only the rows whose name matches, in the benches growth, multipaxos, paxos-mistakes, waits and window
 //   npm run bench -- --write      the benches of docs/reference/performance.md, whose tables it writes; with --only, just those
 //
 // A bench module default-exports `{ name: string, run(rows?: RegExp): Promise<Row[]> }`, where

@@ -2,38 +2,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BARE, BARE_NAME, Electron, SYNOD } from './electron.ts';
+import { BARE, BARE_NAME, SYNOD } from './electron.ts';
+import { launch, RUNNING } from './painted.ts';
 import { median, type BenchRow } from './row.ts';
 
 const ROUNDS = 9;
 const NODE = '[data-node]';
-const RUNNING = '.stage.ready [data-node]';
 const BARE_CONTENT = '.content';
-
-/** Returns the ms from process start until the element is painted. */
-async function launch(folder: string, userData: string, element: string): Promise<number> {
-  const electron = await Electron.launch(folder, userData);
-  try {
-    const paintedAt = await electron.evaluate(
-      (selector) =>
-        new Promise<number>((done, fail) => {
-          const look = (): void => {
-            if (performance.now() > 60_000) fail(new Error(`${selector} did not appear`));
-            else if (document.querySelector(selector) === null) requestAnimationFrame(look);
-            else
-              requestAnimationFrame(() =>
-                requestAnimationFrame(() => done(performance.timeOrigin + performance.now())),
-              );
-          };
-          look();
-        }),
-      element,
-    );
-    return paintedAt - electron.startedAt;
-  } finally {
-    await electron.close();
-  }
-}
 
 async function run(): Promise<BenchRow[]> {
   const synodData = mkdtempSync(join(tmpdir(), 'synod-bench-'));
