@@ -1,7 +1,7 @@
 /** The remedies that *Why?* offers, apart from those that have a control of their own. */
-import { HardDrive, Shuffle, Wifi } from '@lucide/vue';
+import { Clock, HardDrive, Shuffle, Wifi } from '@lucide/vue';
 import type { Command } from '#cluster/commands/commands.ts';
-import { endOfLoss, lacksBackoff, mendingOfDisk } from '#cluster/results/cause/remedies.ts';
+import { endOfLoss, lacksBackoff, mendingOfClock, mendingOfDisk } from '#cluster/results/cause/remedies.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import type { Action, ActionContext } from './action.ts';
 
@@ -32,6 +32,19 @@ export const remedyActions: readonly Action[] = [
         ? null
         : 'Select a node whose disk is slow or full.',
     perform: ({ run, node }) => apply(run, mendingOfDisk(run.world!, node!), `Mend the disk of ${nameOf(node!)}`),
+  },
+  {
+    id: 'mend-clock',
+    group: 'Node',
+    title: 'Mend the clock of',
+    meaning: 'Sets a fast clock to the normal speed.',
+    icon: Clock,
+    moves: ['fault'],
+    blocked: ({ run: { world }, node }) =>
+      world !== null && node !== null && mendingOfClock(world, node).length > 0
+        ? null
+        : 'Select a node whose clock is fast.',
+    perform: ({ run, node }) => apply(run, mendingOfClock(run.world!, node!), `Mend the clock of ${nameOf(node!)}`),
   },
   {
     id: 'back-off',

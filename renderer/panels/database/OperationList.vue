@@ -2,6 +2,7 @@
 /** Requests and their replies, newest first: the user's, or those of all clients. */
 import { computed, ref } from 'vue';
 import { valueMissedByRead } from '#protocols/log-service/stale-reads.ts';
+import { useCauses } from '../../stores/causes.ts';
 import { useRun } from '../../stores/run.ts';
 import OperationRow from './OperationRow.vue';
 import { isWaiting, operationsOf } from './operations.ts';
@@ -12,6 +13,7 @@ const { mine } = defineProps<{ mine?: boolean }>();
 const PAGE = 25;
 
 const run = useRun();
+const causes = useCauses();
 const count = ref(PAGE);
 const all = computed(() => (run.world === null ? [] : operationsOf(run.world)));
 const listed = computed(() => all.value.filter((one) => one.mine || !mine));
@@ -28,7 +30,7 @@ const listed = computed(() => all.value.filter((one) => one.mine || !mine));
         :key="asked.key"
         :class="{ latest: mine && i === 0 }"
         :asked="asked"
-        :wait="isWaiting(asked) ? explainWait(run.world!, asked) : null"
+        :wait="isWaiting(asked) ? explainWait(run.world!, asked, causes.shown) : null"
         :missed="valueMissedByRead(asked, all)"
       />
     </ol>

@@ -1,105 +1,75 @@
-/** Explains, in terms that a beginner knows, why an operation has no reply yet. */
-import type { World } from '#cluster/world/world.ts';
-import { connected, directionKey } from '#cluster/network/topology.ts';
+/** Words the diagnosis for an operation that has no reply yet. */
+import type { Cause } from '#cluster/results/cause/cause.ts';
+import { obstacleFor, unreachable } from '#cluster/results/cause/obstacles.ts';
+import { Reach } from '#cluster/results/cause/reach.ts';
+import { remediesOf } from '#cluster/results/cause/remedies.ts';
+import { islandsIn } from '#cluster/results/islands.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
-import { nodeList } from '#protocols/kit/face/listing.ts';
-import type { NodeId } from '#protocols/kit/protocol.ts';
-import { isQuorum } from '#protocols/kit/votes/quorum.ts';
-import { faceIn } from '#view/model/cluster.ts';
-import { leaderOf } from '#view/model/leader.ts';
-import { quorumsOf, votersOf } from '#view/model/voters.ts';
+import type { World } from '#cluster/world/world.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { causeAmong, causeSentence, type Causes } from '#view/model/stall.ts';
+import { votersOf } from '#view/model/voters.ts';
 import type { ParsedOperation } from './operations.ts';
-import { serversOf } from './tables.ts';
 
 export interface WaitExplanation {
   /** The number of attempts so far. `server` is the latest target, or `null` if the client does not report it. */
   readonly attempts: number;
   readonly server: NodeId | null;
   readonly why: string;
-  /** Whether the operation cannot finish until the network or a server recovers. */
+  /** Whether the operation waits for something that the user can mend. */
   readonly stuck: boolean;
 }
 
-export function explainWait(world: World, asked: ParsedOperation): WaitExplanation {
+const GIVES_UP = ' The client gives up after its timeout.';
+const SENT_AGAIN = 'The request timed out and was sent again with the same number: it takes effect only once.';
+
+export function explainWait(world: World, asked: ParsedOperation, causes: Causes): WaitExplanation {
   const { client, session, sequence } = asked;
   const shown = world.nodes
     .get(client)
     ?.view?.client?.waiting.find((one) => one.session === session && one.sequence === sequence);
-  const attempts = shown?.attempts ?? 1;
-  const server = shown?.server ?? null;
-  return { attempts, server, ...reasonOf(world, client, server, attempts, shown?.pinned ?? false) };
+  const { attempts = 1, server = null, pinned = false } = shown ?? {};
+  const reach = new Reach(world);
+  // A pinned request is never sent to another server, and neither is one to a program.
+  if (server !== null && (pinned || reach.face.isOpaque) && !reach.isAnsweredBy(client, server))
+    return { attempts, server, stuck: true, why: onlyServerText(reach, client, server) };
+  const island = islandsIn(reach).find(({ clients }) => clients.includes(client))?.nodes ?? [];
+  const cause = obstacleFor(reach, client, [...island, client]) ?? sharedCause(causes, client);
+  if (cause === null)
+    return { attempts, server, stuck: false, why: attempts > 1 && !reach.face.isOpaque ? SENT_AGAIN : '' };
+  const stuck = cause.kind === 'no-quorum' || remediesOf(cause, world).length > 0;
+  return {
+    attempts,
+    server,
+    stuck,
+    why: `${causeSentence(cause, world).text}${outlookOf(reach, cause, island, stuck)}`,
+  };
 }
 
-function reasonOf(
-  world: World,
-  client: NodeId,
-  server: NodeId | null,
-  attempts: number,
-  isPinned: boolean,
-): Pick<WaitExplanation, 'why' | 'stuck'> {
-  const name = nodeList([client]);
-  const reached = reachableServers(world, client);
-  // By hand, no time passes, so no timer fires by itself.
-  const timed = (sentence: string): string => (world.byHand ? '' : ` ${sentence}`);
-  const retries = timed('It keeps retrying.');
-  if (faceIn(world).isOpaque) {
-    const stuck = server !== null && !reached.includes(server);
-    return {
-      stuck,
-      why: stuck ? `${name} cannot reach ${nodeList([server])}.${timed('It gives up after its timeout.')}` : '',
-    };
-  }
-  if (reached.length === 0) return { stuck: true, why: `${name} cannot reach a running server.${retries}` };
-  // A pinned request is never sent to another server.
-  if (server !== null && isPinned && !reached.includes(server))
-    return { stuck: true, why: unreachableServerText(world, client, server) };
-  const members = votersOf(world);
-  const quorums = quorumsOf(world);
-  const here = reached.filter((node) => members.includes(node));
-  if (!isQuorum(quorums, 1, members, here) && !isQuorum(quorums, 2, members, here)) {
-    const who = here.length === 0 ? 'no member of the cluster' : `only ${nodeList(here)}`;
-    return {
-      stuck: true,
-      why: `${name} reaches ${who}: no quorum, so nothing new can be ${faceIn(world).words.chosen} on this side.${retries}`,
-    };
-  }
-  const leader = leaderOf(world)?.node ?? null;
-  if (leader === null || !reached.includes(leader)) {
-    const next = world.byHand
-      ? `Start an election with a step such as “${stepText({ type: 'ask-votes', node: here.at(-1)! })}”.`
-      : 'One of them starts an election after its timeout.';
-    return { stuck: false, why: `No leader among ${nodeList(here)} yet. ${next}` };
-  }
-  const followers = [leader, ...reachableServers(world, leader)].filter((node) => members.includes(node));
-  if (!isQuorum(quorums, 2, members, followers)) {
-    return {
-      stuck: true,
-      why: `${nodeList([leader])} leads, but cannot reach a quorum, so nothing new can be ${faceIn(world).words.chosen}.`,
-    };
-  }
-  if (attempts > 1)
-    return {
-      stuck: false,
-      why: 'The request timed out and was sent again with the same number: it takes effect only once.',
-    };
-  return { stuck: false, why: '' };
+/** Returns the cause on a client's island, unless it holds up only another client. */
+function sharedCause(causes: Causes, client: NodeId): Cause | null {
+  const cause = causeAmong(causes, [client]);
+  if (cause === undefined || cause.kind === 'loss') return cause ?? null;
+  const named = 'from' in cause ? [cause.from] : cause.nodes;
+  return named.some((node) => isClient(node) && node !== client) ? null : cause;
 }
 
-function unreachableServerText(world: World, client: NodeId, server: NodeId): string {
-  const [by, asked] = [nodeList([client]), nodeList([server])];
-  const only = `${asked} was selected, so ${by} asks no other server.`;
-  const shown = world.nodes.get(server);
-  if (shown === undefined) return `${only} ${asked} was removed: ask the leader instead.`;
-  if (!shown.up) return `${only} ${asked} has crashed: restart it, or ask the leader instead.`;
-  return `${only} ${by} cannot reach ${asked}: move them to one island, or ask the leader instead.`;
+/** Says what happens next. By hand, no time passes, so no timer fires by itself. */
+function outlookOf(reach: Reach, { kind }: Cause, island: readonly NodeId[], isStuck: boolean): string {
+  const { world, face } = reach;
+  if (!world.byHand && isStuck) return face.isOpaque ? GIVES_UP : ' The client keeps retrying.';
+  const node = votersOf(world).findLast((one) => island.includes(one) && reach.responds(one));
+  if (kind !== 'no-leader' || node === undefined) return '';
+  return world.byHand
+    ? ` Start an election with a step such as “${stepText({ type: 'ask-votes', node })}”.`
+    : ' A server starts an election after its timeout.';
 }
 
-function reachableServers(world: World, node: NodeId): NodeId[] {
-  return serversOf(world)
-    .filter((server) => server.up && server.node !== node && isOpen(world, node, server.node))
-    .map((server) => server.node);
-}
-
-function isOpen({ groups, cuts }: World, a: NodeId, b: NodeId): boolean {
-  return connected(groups, a, b) && !cuts.has(directionKey(a, b)) && !cuts.has(directionKey(b, a));
+function onlyServerText(reach: Reach, client: NodeId, server: NodeId): string {
+  const { world, face } = reach;
+  const cause = world.nodes.has(server)
+    ? causeSentence(unreachable(reach, client, 'server', [server]), world).text
+    : `${nameOf(server)} was removed.`;
+  if (face.isOpaque) return `${cause}${world.byHand ? '' : GIVES_UP}`;
+  return `${cause} ${nameOf(server)} was selected, so ${nameOf(client)} asks no other server: ask the leader instead.`;
 }

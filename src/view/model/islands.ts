@@ -1,4 +1,4 @@
-import { lackOf, unheardLeader } from '#cluster/results/cause/obstacles.ts';
+import { lackOf, unheardLeader, unreachable } from '#cluster/results/cause/obstacles.ts';
 import { Reach } from '#cluster/results/cause/reach.ts';
 import type { World } from '#cluster/world/world.ts';
 import { isShared, partnerOf, serversAmong, shareIsland, shownIslands } from '#cluster/network/bridges.ts';
@@ -39,13 +39,26 @@ export function shownStatus(world: World, nodes: readonly NodeId[]): IslandStatu
   const both = quorumStatus(world, [...new Set([...nodes, ...partner])]);
   if (!both.able || shared.length === 0 || faceIn(world).isOpaque) return islandStatus(world, nodes);
   const [own, other] = [quorumStatus(world, nodes), quorumStatus(world, partner)];
-  // The shared nodes follow the other side's leader, and may refuse to elect another.
   if (own.able && own.leaderless && other.able && !other.leaderless)
-    return { ...own, verdict: 'has a quorum, but no leader', isStalled: true };
+    return withLeaderBeyond(world, nodes, partner, own);
   if (own.able) return islandStatus(world, nodes);
   const verb = /^can (choose|commit|decide|elect a leader)/.exec(both.verdict)?.[1] ?? 'decide';
   if (other.able) return { ...own, verdict: own.verdict.replace(/^cannot \w+$/, '$& alone') };
   return { ...own, able: true, needed: '', missing: 0, verdict: `can ${verb} only through ${nodeList(shared)}` };
+}
+
+/** The shared nodes of a bridge follow the other side's leader, and may refuse to elect another. */
+function withLeaderBeyond(
+  world: World,
+  nodes: readonly NodeId[],
+  partner: readonly NodeId[],
+  status: IslandStatus,
+): IslandStatus {
+  const reach = new Reach(world);
+  const leader = reach.leaders().find((node) => partner.includes(node) && reach.responds(node));
+  const from = serversAmong(nodes).find((node) => !partner.includes(node) && reach.responds(node));
+  if (leader === undefined || from === undefined) return status;
+  return withStall(status, unreachable(reach, from, 'leader', [leader]), world);
 }
 
 /** Says what can still be decided although none of these islands is able; `null` if nothing can. */

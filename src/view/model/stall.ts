@@ -95,6 +95,7 @@ export function causeReason(cause: Cause, world: World): Statement {
       return cause.unheard ? say`Its heartbeats still arrive, so no other leader is elected.` : say``;
     case 'loss':
       if (outcome) return say`A transaction aborts if one vote is missing.`;
+      if (cause.isResent) return say`TCP resends each after a timeout, and later messages wait behind it.`;
       return cause.isTotal ? say`` : say`Each loss costs a timeout and another try.`;
     case 'disk':
       return say`A step counts only when it is saved.`;
@@ -121,6 +122,8 @@ function verdictOf(cause: Cause, world: World): string {
     case 'no-learner':
       return `has a quorum but no ${words.learner}`;
     case 'unreachable':
+      if (cause.role === 'leader' && cause.state === 'cut off' && !cause.unheard)
+        return `${nameOf(cause.from)} cannot reach the leader`;
       return causeBrief(cause, protocolNamed(world.protocol));
     case 'disk':
       return `stalled by ${cause.sync === null ? 'full' : 'slow'} disks`;

@@ -31,7 +31,7 @@ export function causeBrief(cause: Cause, protocol: AnyProtocol): string {
       return `timeout ${timesOf(cause).join(cause.trips > 1 ? ', needs ' : ', answer ')}`;
     case 'loss':
       if (cause.isTotal) return 'all messages lost';
-      return `${cause.lost} of ${cause.sent} lost${nodes.length === 1 ? `, for ${nodeList(nodes)}` : ''}`;
+      return `${cause.lost} of ${cause.sent} ${cause.isResent ? 'resent' : 'lost'}${nodes.length === 1 ? `, for ${nodeList(nodes)}` : ''}`;
     case 'no-leader':
       return cause.frozen === null ? 'no leader' : 'frozen leader';
     case 'duel':
@@ -92,6 +92,8 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
     }
     case 'loss':
       if (cause.isTotal) return `the links of ${shortList(nodes)} ${tense('lose', 'lost')} every message`;
+      if (cause.isResent)
+        return `${cause.lost} of the ${plural(cause.sent, 'TCP segment')} that ${shortList(nodes)} needed had to be resent`;
       return `${cause.lost} of the ${plural(cause.sent, 'message')} that ${shortList(nodes)} needed ${cause.lost === 1 ? 'was' : 'were'} lost`;
     case 'no-leader':
       if (cause.frozen !== null && cause.rounds < FAILING_FROM)

@@ -4,12 +4,14 @@ import { openTransactions, operationsOf, throughput } from '#renderer/panels/dat
 import { leaderOf } from '#view/model/leader.ts';
 import { tablesOf } from '#renderer/panels/database/tables.ts';
 import { explainWait } from '#renderer/panels/database/waiting.ts';
+import { useCauses } from '#renderer/stores/causes.ts';
 import { useDatabase } from '#renderer/stores/database.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import { clear, one, play, press, scene, settled, show, advanceClock, type TestScene } from '../support/mounting.ts';
 import { type } from '../support/typing.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { Played } from '#test/support/trace.ts';
+import { replayed } from '#test/support/traced.ts';
 
 const SECOND = 1_000_000;
 /** Long enough for a request to be sent, too short for a reply. */
@@ -322,7 +324,8 @@ describe('open transactions', () => {
 });
 
 describe('a pending operation', () => {
-  const waitOfLatest = (on: TestScene) => explainWait(on.run.world!, operationsOf(on.run.world!)[0]!);
+  const waitOfLatest = (on: TestScene) =>
+    explainWait(on.run.world!, operationsOf(on.run.world!)[0]!, useCauses().shown);
 
   it('a pending operation reports that no server is reachable', async () => {
     const on = await quiet();
@@ -331,7 +334,7 @@ describe('a pending operation', () => {
     await play(on, MOMENT);
     expect(waitOfLatest(on)).toMatchObject({
       stuck: true,
-      why: 'c1 cannot reach a running server. It keeps retrying.',
+      why: 'c1 can reach no server. The client keeps retrying.',
     });
   });
 
@@ -340,18 +343,19 @@ describe('a pending operation', () => {
     await on.run.command({ type: 'crash', node: leaderOf(on.run.world!)!.node });
     await useDatabase().operate({ type: 'begin' });
     await play(on, MOMENT);
-    expect(waitOfLatest(on)).toMatchObject({ stuck: false, why: expect.stringMatching(/^No leader among n/) });
+    expect(waitOfLatest(on)).toMatchObject({ stuck: false, why: expect.stringMatching(/^There is no leader\./) });
   });
 
   it.each(['raft', 'zab', 'multipaxos'])('By hand, it names a step that elects a leader of %s', (protocol) => {
     const run = Played.byHand({ protocol, config: QUIET });
-    const { why } = explainWait(run.world, { client: 16, session: 1, sequence: 1 });
+    const { causes } = replayed(run.cluster.scheduler.header, run.cluster);
+    const { why } = explainWait(run.world, { client: 16, session: 1, sequence: 1 }, causes);
     expect(why).not.toContain('timeout');
     run.type(/“(.*)”/.exec(why)![1]!, 'all talk');
     expect(leaderOf(run.world)?.node).toBe(3);
     run.type('n1, n2 and n3 crash');
-    expect(explainWait(run.world, { client: 16, session: 1, sequence: 1 }).why).toBe(
-      'c1 cannot reach a running server.',
+    expect(explainWait(run.world, { client: 16, session: 1, sequence: 1 }, []).why).toBe(
+      'None of the 3 members runs, and 2 are needed.',
     );
   });
 
@@ -362,14 +366,25 @@ describe('a pending operation', () => {
     Object.assign(useDatabase(), { server: asked, reads: 'local' });
     await useDatabase().operate({ type: 'get', key: 'x' });
     await play(on, MOMENT);
-    const only = `n${asked} was selected, so c1 asks no other server.`;
+    const only = `n${asked} was selected, so c1 asks no other server: ask the leader instead.`;
     expect(waitOfLatest(on)).toMatchObject({
       stuck: true,
-      why: `${only} n${asked} has crashed: restart it, or ask the leader instead.`,
+      why: `n${asked} is down. ${only}`,
     });
     await on.run.command({ type: 'remove', node: asked! });
     await play(on, MOMENT);
-    expect(waitOfLatest(on)).toMatchObject({ why: `${only} n${asked} was removed: ask the leader instead.` });
+    expect(waitOfLatest(on)).toMatchObject({ why: `n${asked} was removed. ${only}` });
+  });
+
+  it('a pending operation names the cause that the headline does, such as a slow disk', SLOW, async () => {
+    const on = await quiet();
+    for (const node of on.run.nodes)
+      await on.run.command({ type: 'fault', node, fault: 'slow-disk', settings: { sync: 20 * SECOND } });
+    await useDatabase().operate({ type: 'put', key: 'x', value: '1' });
+    await play(on, 15 * SECOND);
+    await on.run.setPlayback({ playing: false });
+    await settled();
+    expect(waitOfLatest(on)).toMatchObject({ stuck: true, why: expect.stringMatching(/^The disks of .* to sync/) });
   });
 
   it('a pending operation gives no reason for waiting when nothing is wrong', async () => {

@@ -39,6 +39,11 @@ it.each([
     /^The disk of n1 takes 20 s to sync/,
   ],
   [
+    'Mend the clock of n1',
+    `commands: [{ at: 1 s, type: fault, node: n1, fault: clock, settings: { rate: 16 } }, ${TEA}]`,
+    /^n1, whose clock is fast, gives up after/,
+  ],
+  [
     'Turn on backoff',
     `network: { latency: 500 ms }, config: { backoff: false }, commands: [${TEA}, ${propose('2.5 s', 5, 'red')}]`,
     /^n1 and n5 keep overtaking each other/,

@@ -45,8 +45,11 @@ export interface CauseFields {
    * `clockRate` is set if its clock is fast.
    */
   timeout: { after: number; answer: number; isTail: boolean; trips: number; slow: Nodes; clockRate?: number };
-  /** `nodes` wait for messages, of which `lost` of `sent` were lost. If `isTotal`, their links lose every one. */
-  loss: { lost: number; sent: number; isTotal: boolean };
+  /**
+   * `nodes` wait for messages, of which `lost` of `sent` were lost. If `isTotal`, their links lose every one. If
+   * `isResent`, TCP loses no message, and the figures count its segments, including those sent again.
+   */
+  loss: { lost: number; sent: number; isTotal: boolean; isResent?: true };
   /** `nodes` have campaigned, in this many different `rounds`. The latest leader may be `frozen`. */
   'no-leader': { rounds: number; frozen: NodeId | null };
   duel: unknown;

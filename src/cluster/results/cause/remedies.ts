@@ -3,7 +3,7 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Command } from '../../commands/commands.ts';
 import { linkFaults, nodeFaults } from '../../network/faults/registry.ts';
 import { conditionsOf } from '../../network/faults/conditions.ts';
-import { defaultsOf } from '../../network/faults/fault.ts';
+import { defaultsOf, type NodeConditions } from '../../network/faults/fault.ts';
 import { defaultNetwork, type NetworkSettings } from '../../network/settings.ts';
 import { directionOf } from '../../network/topology.ts';
 import { fittedConfig } from '../../setup/fit-timers.ts';
@@ -12,7 +12,7 @@ import type { Cause } from './cause.ts';
 
 /** A fix to offer the user: the ID of a registered action, and its target node. */
 export interface Remedy {
-  readonly action: 'heal' | 'restart' | 'mend-disk' | 'end-loss' | 'fit-timers' | 'back-off';
+  readonly action: 'heal' | 'restart' | 'mend-disk' | 'mend-clock' | 'end-loss' | 'fit-timers' | 'back-off';
   readonly node: NodeId | null;
 }
 
@@ -45,7 +45,13 @@ export function remediesOf(cause: Cause, world: World): Remedy[] {
     case 'disk':
       return each('mend-disk', cause.nodes);
     case 'timeout':
-      return fittedConfig(world) === null ? [] : [{ action: 'fit-timers', node: null }];
+      return [
+        ...each(
+          'mend-clock',
+          cause.nodes.filter((node) => mendingOfClock(world, node).length > 0),
+        ),
+        ...(fittedConfig(world) === null ? [] : [{ action: 'fit-timers', node: null } as const]),
+      ];
     case 'loss':
       return endOfLoss(world).length === 0 ? [] : [{ action: 'end-loss', node: null }];
     case 'duel':
@@ -76,14 +82,26 @@ export function endOfLoss({ network, links }: Pick<World, 'network' | 'links'>):
 }
 
 /** Returns the commands that make a node's disk fast and roomy, and restart it if a full disk has ended it. */
-export function mendingOfDisk({ nodes }: Pick<World, 'nodes'>, node: NodeId): Command[] {
-  const shown = nodes.get(node);
-  const commands = nodeFaults.flatMap((fault): Command[] => {
-    const settings = shown?.faults.get(fault.name);
-    const { diskDelay, diskFull } = conditionsOf(settings ? { [fault.name]: settings } : {});
-    return diskDelay > 0 || diskFull ? [{ type: 'fault', node, fault: fault.name, settings: defaultsOf(fault) }] : [];
-  });
-  return commands.length > 0 && shown!.error !== null
+export function mendingOfDisk(world: Pick<World, 'nodes'>, node: NodeId): Command[] {
+  const commands = endOfFaults(world, node, ({ diskDelay, diskFull }) => diskDelay > 0 || diskFull);
+  return commands.length > 0 && world.nodes.get(node)!.error !== null
     ? [...commands, { type: 'restart', node, disk: 'kept' }]
     : commands;
+}
+
+/** Returns the commands that set a node's fast clock to the normal speed. */
+export function mendingOfClock(world: Pick<World, 'nodes'>, node: NodeId): Command[] {
+  return endOfFaults(world, node, ({ clockRate }) => clockRate > 1);
+}
+
+function endOfFaults(
+  { nodes }: Pick<World, 'nodes'>,
+  node: NodeId,
+  hurts: (conditions: NodeConditions) => boolean,
+): Command[] {
+  return nodeFaults.flatMap((fault): Command[] => {
+    const settings = nodes.get(node)?.faults.get(fault.name);
+    if (settings === undefined || !hurts(conditionsOf({ [fault.name]: settings }))) return [];
+    return [{ type: 'fault', node, fault: fault.name, settings: defaultsOf(fault) }];
+  });
 }

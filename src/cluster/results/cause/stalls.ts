@@ -169,8 +169,9 @@ class Stall {
     const { asker, traffic } = this.#waiting;
     const [sent, lost] = traffic;
     const nodes = asker === 0 ? this.#servers : [asker];
+    const tcp = this.#reach.world.transport === 'tcp' && ({ isResent: true } as const);
     // A message can be lost that left before the count began.
-    return lost === 0 ? null : { kind: 'loss', nodes, lost, sent: Math.max(sent, lost), isTotal: false };
+    return lost === 0 ? null : { kind: 'loss', nodes, lost, sent: Math.max(sent, lost), isTotal: false, ...tcp };
   }
 
   /** An election can hang without a second campaign: its votes are sent again, by the servers or by TCP. */

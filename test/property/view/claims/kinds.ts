@@ -20,7 +20,7 @@ const QUORUMS = [
   ...ALL,
   'decision',
   'future: able',
-  ...at('why', 'chance open', 'chance beaten', 'campaign time'),
+  ...at('why', 'chance open', 'chance beaten', 'campaign time', 'remedy needed'),
   'node: promise',
   ...at('why', 'campaign won', 'campaign lost', 'campaign open', 'voter granted', 'voter cut off'),
   ...at('compare', 'accepted', 'chosen'),

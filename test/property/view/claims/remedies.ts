@@ -1,4 +1,5 @@
 /** Checks that *Why?* offers remedies exactly when they are needed and would do, and that it leaves out no follower. */
+import type { Claim } from '#protocols/kit/face/claim.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Explanation, Remedy } from '#view/model/why/reason.ts';
 import { configurationsOf, quorumTests } from './islands.ts';
@@ -17,6 +18,26 @@ function reachedAfter(scene: AuditScene, from: NodeId, remedies: readonly Remedy
       one.up ? ledger.responsiveServers().includes(one) : has('restart', one.node),
     ),
   ).filter((to) => isOpen(from, to) && isOpen(to, from));
+}
+
+/** Whether a server gets its quorum with no remedy: in a new try, or in this one, with the answers that it has. */
+function getsQuorum(scene: AuditScene, node: NodeId, claims: readonly Claim[] = []): boolean {
+  const replied = (...states: string[]): NodeId[] =>
+    claims.flatMap((one) =>
+      one.type === 'replies' && one.node === node && one.slot !== null && states.includes(one.state) ? one.nodes : [],
+    );
+  const reached = reachedAfter(scene, node, []);
+  const lost = replied('lost', 'answer lost', 'refused');
+  const inThisTry = [...replied('answered'), ...reached.filter((one) => !lost.includes(one))];
+  return [reached, inThisTry].some((some) => quorumTests(scene, node).every((suffice) => suffice(some)));
+}
+
+/** A client that reaches no server with a quorum needs a remedy, although other servers may go on. */
+function hasStrandedClient(scene: AuditScene): boolean {
+  return [...scene.world.nodes.values()].some(
+    ({ node, view }) =>
+      view?.client?.waiting.length && !reachedAfter(scene, node, []).some((server) => getsQuorum(scene, server)),
+  );
 }
 
 /** @param seekers the servers of which one must reach a quorum */
@@ -58,6 +79,14 @@ export function checkRemedies(
       ) ||
       [...ledger.servers.keys()].some((node) => scene.losesAll(from, node) || scene.losesAll(node, from)) ||
       quorumTests(scene, from).some((suffice) => suffice(reachedAfter(scene, from, remedies)));
+    // The other causes only slow a run down, so that waiting may end them too.
+    const blocks = causes.filter(({ kind }) => kind === 'no-quorum' || kind === 'unreachable');
+    if (blocks.length > 0 && scene.protocol.votes !== undefined) {
+      // While nobody asks in this slot, it is the proposer of the cause that would.
+      const askers = scene.protocol.leaders || claims.length > 0 ? seekers : blocks.map(({ from }) => from);
+      const isNeeded = hasStrandedClient(scene) || !askers.some((node) => getsQuorum(scene, node, claims));
+      scene.recordClaim('why: remedy needed', isNeeded, { ...about, summary });
+    }
     return scene.recordClaim('why: remedy', causes.length > 0 && causes.every(restores), { ...about, summary });
   }
   // Only the first cause is told. If waiting ends it, it has no remedy.

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { causeBrief } from '#view/results/cause-text.ts';
+import { shownIslands } from '#cluster/network/bridges.ts';
+import { directionKey } from '#cluster/network/topology.ts';
 import { fittedConfig } from '#cluster/setup/fit-timers.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { headlineOf } from '#view/model/headline.ts';
@@ -9,6 +11,7 @@ import { waitingSlot, whyWaiting } from '#view/model/why/waiting.ts';
 import { captionStatus } from '#view/stage/captions.ts';
 import { SECOND, Watched } from '#test/property/cluster/results/cause/faults.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
+import { Played } from '#test/support/trace.ts';
 import { replayed } from '#test/support/traced.ts';
 
 /** What each view says at the end of a scenario. */
@@ -186,7 +189,26 @@ describe('every view words the same cause', () => {
     const fast = 'at: 20 s, type: fault, node: n1, fault: clock, settings: { rate: 10 }';
     const all = said('protocol: raft, nodes: 5, config: { preVote: false, checkQuorum: false }', 120, fast);
     expect(all.headline).toMatch(/^n1, whose clock is fast, gives up after \d+ ms, and an answer takes 1\.1 s\./);
-    expect(all.remedies).toEqual(['fit-timers']);
+    expect(all.remedies).toEqual(['mend-clock n1', 'fit-timers']);
+  });
+
+  it('over TCP, loss is told as segments that were resent, since no message is lost', () => {
+    const all = said(`${PAXOS}, transport: tcp, network: { loss: 0.9 }`, 30, propose(5));
+    expect(all.headline).toMatch(/^\d+ of the \d+ TCP segments that n5 needed had to be resent\.$/);
+    expect(all).toMatchObject({ rows: [expect.stringMatching(/^\d+ of \d+ resent/)], remedies: ['end-loss'] });
+  });
+
+  it('the side of a bridge that has a quorum, but not the leader, says who cannot reach it', () => {
+    const run = Played.byHand({ protocol: 'raft', nodes: 5 });
+    run.type('n5 asks for votes', 'all talk');
+    const links = [1, 2].flatMap((a) => [4, 5].flatMap((b) => [directionKey(a, b), directionKey(b, a)]));
+    const bridged = { ...run.world, cuts: new Set(links) };
+    const [led, unled] = shownIslands(bridged).toReversed();
+    expect(captionStatus(bridged, unled!, null)).toMatchObject({
+      verdict: 'n1 cannot reach the leader',
+      isStalled: true,
+    });
+    expect(captionStatus(bridged, led!, null).verdict).toBe('can commit');
   });
 
   it('the slow link that a quorum needs is named', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Command } from '#cluster/commands/commands.ts';
 import type { Cause } from '#cluster/results/cause/cause.ts';
-import { endOfLoss, mendingOfDisk, remediesOf } from '#cluster/results/cause/remedies.ts';
+import { endOfLoss, mendingOfClock, mendingOfDisk, remediesOf } from '#cluster/results/cause/remedies.ts';
 import { fittedConfig } from '#cluster/setup/fit-timers.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth } from '../../../../support/breadth.ts';
@@ -162,6 +162,7 @@ function commandsFor(cause: Cause, { world }: Watched): Command[] {
       ];
     if (action === 'restart') return { type: 'restart', node, disk: 'kept' };
     if (action === 'mend-disk') return mendingOfDisk(world, node);
+    if (action === 'mend-clock') return mendingOfClock(world, node);
     if (action === 'end-loss') return endOfLoss(world);
     return { type: 'configure', config: action === 'fit-timers' ? fittedConfig(world) : { backoff: true } };
   });
