@@ -12,7 +12,7 @@ import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';
 import { useKeyboard } from './actions/keyboard.ts';
 import { onDemand } from './lib/on-demand.ts';
-import { preferredRowsHeight } from './panels/rows/size.ts';
+import { preferredRowsHeight } from '#view/stage/rows/placed-rows.ts';
 import StageView from './stage/StageView.vue';
 import { useChecks } from './stores/checks.ts';
 import { useColumn } from './stores/column.ts';

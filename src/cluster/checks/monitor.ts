@@ -12,7 +12,12 @@ import { Reader } from '#util/codec.ts';
 import { textIn } from '#util/packed.ts';
 import { messageOf } from '#protocols/kit/protocol.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
-import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
+import {
+  ENGINE_ALL_VIOLATIONS,
+  ENGINE_DECODES_ON_DEMAND,
+  ENGINE_REWORDED,
+  ENGINE_REWORDED_VIOLATIONS,
+} from '#protocols/kit/engine.ts';
 import { eachOf } from '#protocols/kit/proofs/violation.ts';
 import { checkersOf, disasterOf, wellFormed } from '#protocols/proofs.ts';
 import { EventDisks, type EventDisksData } from './event-disks.ts';
@@ -116,9 +121,9 @@ class RunMonitor implements Monitor {
         ? checker.create(foundersOf(header), header.config, header.engine)
         : checker.fork(saved.facts[i]);
     });
-    // Engines before 4 decoded every message and reported unreadable ones.
     this.checksSend = protocol.messages.map(
-      ({ name }) => header.engine < 4 || checkers.some(({ reads }) => reads?.includes(name) ?? true),
+      ({ name }) =>
+        header.engine < ENGINE_DECODES_ON_DEMAND || checkers.some(({ reads }) => reads?.includes(name) ?? true),
     );
     this.checksDelivery = protocol.messages.map(({ name }) => checkers.some(({ hears = [] }) => hears.includes(name)));
     this.treatments = treatmentsFor(checkers);
@@ -332,7 +337,9 @@ class RunMonitor implements Monitor {
   private reportUnreadable(seq: number, error: unknown): void {
     const why = messageOf(error, this.engine);
     const text =
-      this.engine < 4 ? `what event ${seq} tells of cannot be read: ${why}` : `event ${seq} cannot be read: ${why}`;
+      this.engine < ENGINE_REWORDED
+        ? `what event ${seq} tells of cannot be read: ${why}`
+        : `event ${seq} cannot be read: ${why}`;
     this.report({ check: wellFormed.name, slot: 0, text, events: [seq] });
   }
 
@@ -356,14 +363,14 @@ class RunMonitor implements Monitor {
     this.failed.add(violation.check);
     const { ofEngine3, ofEngine4, ofEngine7, upToEngine8, ...told } = violation;
     const released =
-      this.engine < 4
+      this.engine < ENGINE_REWORDED
         ? ofEngine3
-        : this.engine === 4
+        : this.engine === ENGINE_REWORDED
           ? ofEngine4
           : this.engine < ENGINE_ALL_VIOLATIONS
             ? ofEngine7
             : undefined;
-    const earlier = this.engine <= 8 ? upToEngine8 : undefined;
+    const earlier = this.engine < ENGINE_REWORDED_VIOLATIONS ? upToEngine8 : undefined;
     this.newViolations.push({ ...told, text: released ?? earlier ?? told.text });
   }
 }

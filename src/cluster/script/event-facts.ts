@@ -1,6 +1,6 @@
 /** Follows a run, and derives what each event means: a new leader, a chosen value, a healed network. */
 import { compareRanks, NO_RANK } from '#protocols/kit/votes/rank.ts';
-import { ENGINE_EXACT_CONDITIONS } from '#protocols/kit/engine.ts';
+import { ENGINE_EXACT_CONDITIONS, ENGINE_LOOKS_SAME } from '#protocols/kit/engine.ts';
 import type { AnyProtocol, NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 import type { LogDecision } from '#protocols/kit/votes/log-votes.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
@@ -19,9 +19,6 @@ import {
 } from '../world/votes.ts';
 import { forgetPledges, takePledges, type Pledge } from './pledges.ts';
 import { emptyState, copyOf, type ObservedRun, type ObservedPacket, type ObserverState } from './observer-state.ts';
-
-/** The first engine version that compares values with `looksSame` and knows the initial members. */
-const ENGINE_LOOKS_SAME = 4;
 
 export interface EventFacts {
   /** The message that was sent, delivered or lost. */

@@ -25,6 +25,30 @@ export const ENGINE_VOTES = 4;
  */
 export const ENGINE_WHOLE_CHARACTERS = 4;
 
+/** From this engine version on, stored sentences have their second wording. `ofEngine3` keeps the first. */
+export const ENGINE_REWORDED = 4;
+
+/** From this engine version on, a reply has an outcome and data. */
+export const ENGINE_REPLY_OUTCOMES = 4;
+
+/** From this engine version on, only the messages that a check reads are decoded, and can be reported as unreadable. */
+export const ENGINE_DECODES_ON_DEMAND = 4;
+
+/** From this engine version on, a script compares values with `looksSame`, and knows the initial members. */
+export const ENGINE_LOOKS_SAME = 4;
+
+/** The first engine whose shards record their engine. Earlier engines only had fuzz shards. */
+export const ENGINE_FIRST_NAMED = 4;
+
+/** The last engine whose fuzz shards omit the engine number. */
+export const ENGINE_LAST_UNNAMED = 5;
+
+/** The last engine that defaulted to the `deep` fuzz plan, and had no `full` plan. */
+export const ENGINE_DEEP_DEFAULT = 5;
+
+/** The first engine with challenges. */
+export const ENGINE_CHALLENGES = 5;
+
 /**
  * The engine that corrected rules and checks of the replicated logs: leases, timers, joining, and lost disks. Each
  * protocol keeps its earlier rules in machine/legacy.ts.
@@ -36,6 +60,9 @@ export const ENGINE_LOG_RULES = 5;
  * its first step. In earlier versions, the replicated logs mistook such a node's empty disk for a lost one.
  */
 export const ENGINE_LATE_FIRST_START = 6;
+
+/** From this engine version on, an attempt at a challenge fails as soon as its goal is out of reach. */
+export const ENGINE_OUT_OF_REACH = 6;
 
 /** From this engine version on, `configure` keeps the rest of a nested group. Earlier versions reset it. */
 export const ENGINE_NESTED_CONFIGURE = 6;
@@ -84,6 +111,9 @@ export const ENGINE_IGNORED_NOTES = 8;
  * that returns is the step's own, TCP resends at once, and a node reports on every slot that a step touches.
  */
 export const ENGINE_STEP_RULES = 9;
+
+/** From this engine version on, violations no longer have the texts that `upToEngine8` keeps. */
+export const ENGINE_REWORDED_VIOLATIONS = 9;
 
 /** The measures of a protocol that can abort include their number of aborts even if it is 0. */
 export const ENGINE_COUNTED_ABORTS = 9;

@@ -1,3 +1,4 @@
+import { ENGINE_REWORDED } from './engine.ts';
 import { FieldError } from '#util/field-error.ts';
 
 /** Invalid input to a protocol. */
@@ -22,6 +23,6 @@ export function damagedRecord(key: string): ProtocolError {
 
 /** Returns an error's message as worded in the given engine version, for recording in an event. */
 export function messageOf(error: unknown, engine: number): string {
-  if (engine < 4 && error instanceof ProtocolError) return error.ofEngine3;
+  if (engine < ENGINE_REWORDED && error instanceof ProtocolError) return error.ofEngine3;
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,3 +1,4 @@
+import { ENGINE_REPLY_OUTCOMES } from './engine.ts';
 import type { Json } from '#util/json.ts';
 
 /**
@@ -28,5 +29,5 @@ export function replyWith(outcome: ReplyOutcome, text: string, details: Details 
 
 /** Serialises a reply in the format of the given engine version. */
 export function replyText({ outcome, data, ...reply }: Reply, engine: number): string {
-  return JSON.stringify(engine < 4 ? reply : Object.assign(reply, { outcome, data }));
+  return JSON.stringify(engine < ENGINE_REPLY_OUTCOMES ? reply : Object.assign(reply, { outcome, data }));
 }

@@ -12,12 +12,6 @@ import { protocolNamed, protocolOf, protocols } from '#protocols/kits.ts';
 import { sameJson } from '#util/json.ts';
 import { releasedDefaults } from './released-defaults.ts';
 
-/** The first engine with challenges. */
-export const ENGINE_CHALLENGES = 5;
-
-/** The first engine in which an attempt fails as soon as its goal is out of reach, and not only at the time limit. */
-export const ENGINE_OUT_OF_REACH = 6;
-
 export type SettingsTree = { readonly [name: string]: unknown };
 
 interface Translation {

@@ -1,4 +1,5 @@
 /** Follows a challenge's goal through the events of an attempt. The result does not depend on how often it is asked. */
+import { ENGINE_OUT_OF_REACH } from '#protocols/kit/engine.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { whyImpossible } from '#cluster/by-hand/obstacles.ts';
 import type { DatedExpectation, ExpectationState } from '#cluster/replay/timeline.ts';
@@ -12,7 +13,6 @@ import { RunJudge, warningsOf } from '#scenario/judge/run-judge.ts';
 import { timeText } from '#scenario/quantity.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { latencyText } from '#util/format.ts';
-import { ENGINE_OUT_OF_REACH } from './engines.ts';
 import { OverwriteDetector } from './overwrites.ts';
 import { Reach } from './dead-ends.ts';
 import type { ChallengeHeader } from './setup.ts';

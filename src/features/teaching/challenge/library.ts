@@ -1,3 +1,4 @@
+import { ENGINE_CHALLENGES } from '#protocols/kit/engine.ts';
 import { whyForbidden } from '#cluster/commands/moves.ts';
 import { challenges, formerPars, formerTasks, parProofs } from '#protocols/challenges.ts';
 import { CHALLENGE_SEED_DEFAULT } from '#scenario/challenge.ts';
@@ -7,7 +8,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { sameJson } from '#util/json.ts';
 import { hashText } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
-import { ENGINE_CHALLENGES, headerInEngine, type SettingsTree } from './engines.ts';
+import { headerInEngine, type SettingsTree } from './engines.ts';
 import { isChallenge, setupCommands, setupDifference, type ChallengeHeader, type ChallengeSetup } from './setup.ts';
 import type { ChallengeStatus } from './verdict.ts';
 

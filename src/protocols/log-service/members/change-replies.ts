@@ -1,4 +1,5 @@
 /** Routes the reply to a membership change back to the server that the operator asked. */
+import { ENGINE_REPLY_OUTCOMES } from '#protocols/kit/engine.ts';
 import type { Effect, NodeId } from '#protocols/kit/protocol.ts';
 import { replyWith } from '#protocols/kit/reply.ts';
 import type { ChangeAnswer } from './messages.ts';
@@ -41,7 +42,9 @@ export function sendChangeReply(
   const said = { type: 'answer', id, ok, text } as const;
   // Up to engine 3, an answer is only `done` or `refused`.
   const answer: ChangeAnswer =
-    relay.engine < 4 ? { ...said, outcome: ok ? 'done' : 'refused' } : { ...said, outcome, ...(holds && { holds }) };
+    relay.engine < ENGINE_REPLY_OUTCOMES
+      ? { ...said, outcome: ok ? 'done' : 'refused' }
+      : { ...said, outcome, ...(holds && { holds }) };
   if (server === relay.node) onAnswer(relay, answer, out);
   else out.push({ type: 'send', to: server, message: answer });
 }

@@ -2,6 +2,7 @@
  * Notes, replies and messages whose wording differs between engine versions. They are part of events, so a run must
  * keep its original wording to replay exactly (src/protocols/kit/engine.ts).
  */
+import { ENGINE_REWORDED } from '#protocols/kit/engine.ts';
 import { formatBallot, type Ballot } from '../../paxos-family/ballot.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 
@@ -126,5 +127,5 @@ const ofEngine4: Sentences = {
 
 /** Returns the wording used by the run's engine version. */
 export function sentencesOf({ engine }: { readonly engine: number }): Sentences {
-  return engine < 4 ? ofEngine3 : ofEngine4;
+  return engine < ENGINE_REWORDED ? ofEngine3 : ofEngine4;
 }

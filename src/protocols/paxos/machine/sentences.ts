@@ -5,7 +5,7 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { formatBallot, sameBallot } from '../../paxos-family/ballot.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { ENGINE_IGNORED_NOTES } from '#protocols/kit/engine.ts';
+import { ENGINE_IGNORED_NOTES, ENGINE_REWORDED } from '#protocols/kit/engine.ts';
 import { formatVote, quote } from './messages.ts';
 
 interface Vote {
@@ -73,7 +73,7 @@ const ofEngine8: Sentences = {
 
 /** Returns the wording used by the run's engine version. */
 export function sentencesOf({ engine }: { readonly engine: number }): Sentences {
-  return engine < 4 ? ofEngine3 : engine < ENGINE_IGNORED_NOTES ? ofEngine4 : ofEngine8;
+  return engine < ENGINE_REWORDED ? ofEngine3 : engine < ENGINE_IGNORED_NOTES ? ofEngine4 : ofEngine8;
 }
 
 function milliseconds(time: number): string {

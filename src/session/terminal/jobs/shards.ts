@@ -1,7 +1,7 @@
 /** Splits a job into shards, and checks that the files given to `--merge` make up one whole job. */
 import { EXACT_ENGINES } from '#cluster/setup/run.ts';
 import type { IndexRange } from '#util/list-plan.ts';
-import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
+import { ENGINE_FIRST_NAMED, ENGINE_LAST_UNNAMED, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sameJson } from '#util/json.ts';
 import { STDIO, UsageError } from '../options/values.ts';
 import { inputName, readInput } from '../files/input.ts';
@@ -9,10 +9,6 @@ import { warn } from '../output.ts';
 import type { Shard } from './options.ts';
 
 const NAMED_MAX = 50;
-/** The first engine whose shards record their engine. Earlier engines only had fuzz shards. */
-const ENGINE_FIRST_NAMED = 4;
-/** The last engine whose fuzz shards omit the engine number. */
-const ENGINE_LAST_UNNAMED = 5;
 
 export interface ShardOutput<Content> {
   readonly name: string;

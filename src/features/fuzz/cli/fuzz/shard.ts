@@ -1,3 +1,4 @@
+import { ENGINE_DEEP_DEFAULT } from '#protocols/kit/engine.ts';
 import * as z from 'zod';
 import type { FuzzRequest } from '../../job.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
@@ -5,9 +6,6 @@ import type { Resume } from '#session/terminal/jobs/resume.ts';
 import { rangeOf, type ShardFormat } from '#session/terminal/jobs/shards.ts';
 import { checksOf, type FuzzOptions } from './options.ts';
 import { operationsOf, rounded, summarySchema, type FuzzFinding, type FuzzSummary } from './report.ts';
-
-/** The last engine that defaulted to the `deep` plan and had no `full` plan. */
-const ENGINE_DEEP_DEFAULT = 5;
 
 /**
  * Adapts the options to a `--resume` folder that was begun with engine 5 or earlier, which keeps `deep` as the default

@@ -1,1 +1,0 @@
-export { preferredRowsHeight } from '#view/stage/rows/placed-rows.ts';
