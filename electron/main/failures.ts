@@ -70,11 +70,6 @@ export function exitWithError(title: string, detail: string, code: number): void
   void showError(title, detail).finally(() => app.exit(ownExitCode(code)));
 }
 
-export function refuseToStart(why: string, code: number): void {
-  process.stderr.write(`synod: ${why}\n`);
-  exitWithError('Synod cannot start', why, code);
-}
-
 /** Exits on any uncaught error, because the app's state can no longer be trusted. */
 export function exitOnUncaughtErrors(windows: () => readonly BrowserWindow[]): void {
   let failed = false;

@@ -2,7 +2,7 @@
  * The app's entry point: configures Electron and opens the window. The rest of the main process loads as a separate
  * bundle while the page compiles and runs its scripts.
  */
-import { mkdirSync, mkdtempSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { app, BrowserWindow, ipcMain, Menu, session } from 'electron';
@@ -11,7 +11,7 @@ import { claimDataFolder } from '#session/files/data-folder.ts';
 import { handOverText, userArguments, packArguments, needsNoValidation, userDataOf } from './launch/arguments.ts';
 import { runCliCommand, commandOf } from './launch/command-line.ts';
 import { setUpCompileCache } from './launch/compile-cache.ts';
-import { chromiumFolder, dataFolderProblem, isUsableLater, lockProblem } from './launch/data-folder.ts';
+import { chromiumFolder, dataFolderProblem, lockProblem } from './launch/data-folder.ts';
 import { pageFilesServed } from './launch/page-files.ts';
 import { resume } from './launch/resume.ts';
 import {
@@ -19,7 +19,6 @@ import {
   exitWithError,
   EXIT_FAILED,
   logChildProcessCrashes,
-  refuseToStart,
   reloadAfterCrash,
 } from './failures.ts';
 import { declareAppScheme, serveApp } from './security/app-protocol.ts';
@@ -39,12 +38,11 @@ const FIRST_REQUEST_TIMEOUT_MS = 1000;
  */
 const SMALL_HEAP = '--heap-growing-percent=20 --max-semi-space-size=4';
 
-const NO_HOME =
-  'Synod has no folder for its data: your home folder does not exist, or cannot be written. Choose a folder with --user-data-dir DIR';
-
 const outDir = join(__dirname, '..');
 /** The folder for the user's data. Several machines may share it. */
 let dataFolder = '';
+/** Why that folder could not be written or locked at the launch; empty if it could. */
+let dataProblem = '';
 
 const args = userArguments(process.argv, process.defaultApp === true);
 const command = commandOf(args);
@@ -71,34 +69,34 @@ function configureElectron(): void {
   launch();
 }
 
-/** Empty if the home folder is missing or not writable. */
 function userDataFolder(): string {
   try {
     return app.getPath('userData');
   } catch {
-    // Electron needs a folder even to show the error.
-    app.setPath('userData', mkdtempSync(join(tmpdir(), 'synod-')));
-    return '';
+    // Electron returns only a folder that it can create.
+    const folder = join(app.getPath('appData'), app.getName());
+    app.setPath('userData', folder);
+    return folder;
   }
 }
 
 function launch(): void {
   if (!needsNoValidation(args) && !loadMainBundle().validateArguments(args)) return;
-  if (dataFolder === '') return refuseToStart(NO_HOME, EXIT_FAILED);
   if (!mayUseData()) return;
-  const unusable = dataFolderProblem(dataFolder);
-  if (unusable !== '' && !isUsableLater(dataFolder)) return refuseToStart(unusable, EXIT_FAILED);
   const folder = chromiumFolder(dataFolder);
-  mkdirSync(folder, { recursive: true });
   app.setPath('userData', folder);
-  if (!app.requestSingleInstanceLock(packArguments(args, process.cwd()))) {
+  // Without its folder or its lock, Chromium keeps its own data in memory, so the window can still name the cause.
+  dataProblem = dataFolderProblem(folder);
+  if (!existsSync(folder) || app.requestSingleInstanceLock(packArguments(args, process.cwd())))
+    setUpCompileCache(join(folder, 'compiled'), `${outDir} ${process.versions.electron}`);
+  else {
     const unclaimed = lockProblem(folder, tmpdir());
-    if (unclaimed !== '') return refuseToStart(unusable || unclaimed, EXIT_FAILED);
-    process.stderr.write(handOverText(args));
-    app.quit();
-    return;
+    if (unclaimed === '') {
+      process.stderr.write(handOverText(args));
+      return app.quit();
+    }
+    dataProblem ||= unclaimed;
   }
-  setUpCompileCache(join(folder, 'compiled'), `${outDir} ${process.versions.electron}`);
   const running = app.whenReady().then(open);
   app.on('second-instance', (_event, ...given) => void running.then((program) => program.onSecondInstance(...given)));
   // macOS delivers double-clicked files through this event, even before the app is ready.
@@ -152,5 +150,5 @@ function quitOnSignal(): void {
 
 function startMainBundle(window: BrowserWindow): MainHandlers {
   ipcMain.removeHandler(FIRST_REQUEST);
-  return loadMainBundle().begin({ args, dataFolder, window, resume });
+  return loadMainBundle().begin({ args, dataFolder, dataProblem, window, resume });
 }

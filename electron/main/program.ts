@@ -8,7 +8,7 @@ import { Refusal } from '#util/refusal.ts';
 import { spareThreads, yieldToWindow } from '#cluster/threads/spawn.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { launchName, recordLockOwner, removeLeftoverRuns } from './launch/data-folder.ts';
-import { confirmDiscard, systemDialogs } from './dialogs.ts';
+import { confirmDiscard, confirmQuit, systemDialogs } from './dialogs.ts';
 import { realEngine, listRunner } from './engine.ts';
 import { exitWithError, errorLogPath, EXIT_FAILED, EXIT_USAGE, failureText, logError, logFailure } from './failures.ts';
 import type { Files } from '#session/files/files.ts';
@@ -38,6 +38,8 @@ const CLEANUP_DELAY_MS = 2000;
 export interface MainStartOptions {
   readonly args: readonly string[];
   readonly dataFolder: string;
+  /** Why that folder cannot be used, with advice; empty if it can. */
+  readonly dataProblem: string;
   readonly window: BrowserWindow;
   readonly resume: Resume;
 }
@@ -92,6 +94,10 @@ export function begin(start: MainStartOptions): MainHandlers {
     copy: copyToClipboard,
   });
   const { service, files, recent } = parts;
+  if (start.dataProblem !== '') {
+    logError(start.dataProblem);
+    showProblem({ title: 'Synod could not use its data folder at the start', detail: start.dataProblem });
+  }
   // A reloaded or crashed page never reports that its dialog closed.
   opened.webContents.on('did-start-loading', () => {
     service.dialogHold.set(false);
@@ -103,6 +109,10 @@ export function begin(start: MainStartOptions): MainHandlers {
     .resume(parts, () => startFirstRun(parts, { ...options, folder: process.cwd() }))
     .then(() => (opening = false), exitOnStartFailure);
   setUpShutdown(opened, {
+    app,
+    signals: process,
+    confirm: confirmQuit,
+    report: logError,
     losses: () => [...(draft === '' ? [] : [`You have not saved what you typed: “${draft}”`]), ...parts.losses()],
     close: () => Promise.all([parts.close(), spareThreads.release()]),
   });

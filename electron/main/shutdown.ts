@@ -1,11 +1,14 @@
-import { app, type BrowserWindow } from 'electron';
-import { confirmQuit } from './dialogs.ts';
-import { logError } from './failures.ts';
+import type { App, BrowserWindow } from 'electron';
 
 /** How long quitting waits for the threads. */
 const CLOSE_TIMEOUT_MS = 3000;
 
 interface ShutdownOptions {
+  readonly app: Pick<App, 'on' | 'quit'>;
+  readonly signals: NodeJS.EventEmitter;
+  /** Asks the user whether to quit despite the losses. */
+  confirm(parent: BrowserWindow | null, losses: readonly string[]): Promise<boolean>;
+  report(error: unknown): void;
   /** Returns a sentence for each thing that quitting now would lose. */
   losses(): readonly string[];
   /** Finishes pending writes and stops the threads. */
@@ -13,19 +16,20 @@ interface ShutdownOptions {
 }
 
 /** Quits when the window closes. Asks the user first if work would be lost. */
-export function setUpShutdown(window: BrowserWindow, { losses, close }: ShutdownOptions): void {
+export function setUpShutdown(window: BrowserWindow, options: ShutdownOptions): void {
+  const { app, signals, confirm, report, losses, close } = options;
   let closing = false;
   let closed = false;
   let mayDiscard = false;
   let asking = false;
   // A dialog cannot be answered during a logout.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
-    process.prependListener(signal, () => (mayDiscard = true));
+    signals.prependListener(signal, () => (mayDiscard = true));
   const mustAsk = (): boolean => !mayDiscard && !closing && losses().length > 0;
   const ask = async (): Promise<void> => {
     if (asking) return;
     asking = true;
-    mayDiscard = await confirmQuit(window.isDestroyed() ? null : window, losses());
+    mayDiscard = await confirm(window.isDestroyed() ? null : window, losses());
     asking = false;
     // Electron ignores a quit from within the event that was just prevented.
     if (mayDiscard) setImmediate(() => app.quit());
@@ -44,7 +48,7 @@ export function setUpShutdown(window: BrowserWindow, { losses, close }: Shutdown
     closing = true;
     if (!window.isDestroyed()) window.hide();
     const late = new Promise<void>((done) => setTimeout(done, CLOSE_TIMEOUT_MS));
-    void Promise.race([close().catch(logError), late]).then(() => {
+    void Promise.race([close().catch(report), late]).then(() => {
       closed = true;
       app.quit();
     });

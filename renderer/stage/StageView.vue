@@ -87,6 +87,8 @@ const regions = stableList(
   () => (run.world === null ? [] : regionStatuses(run.world)),
   (a, b) => JSON.stringify(a) === JSON.stringify(b),
 );
+/** A program's processes start even while the run is paused, unless the pause came before its first event. */
+const hasProcesses = computed(() => run.program !== null && (run.world?.seq ?? 0) > 0);
 const hasDock = computed(() => members.supportsChanges && ui.membersShown && !lesson.hides('tools'));
 const dockWidth = computed(() => (hasDock.value ? DOCK_WIDTH : 0));
 const room = computed(() => {
@@ -305,7 +307,7 @@ function sideOf(node: NodeId): Side {
         />
         <canvas class="crowd" aria-hidden="true" hidden />
         <div class="air" aria-hidden="true" />
-        <StageSkeleton v-if="!isReady && (!hasWorld || run.playing || run.program !== null)" :nodes="hasWorld" />
+        <StageSkeleton v-if="!isReady && (!hasWorld || run.playing || hasProcesses)" :nodes="hasWorld" />
         <SlideHeading v-else-if="lecture.isSlide" />
         <StageHeadline
           v-else-if="!lesson.hides('headline')"

@@ -13,8 +13,45 @@ const notOpenedOver = titled(
 );
 const failedSave = titled('a failed save of %s leaves the file, and the work unsaved');
 const progress = titled('%s that %s cannot store is reported, replaces nothing, and is stored later');
+const inJob = (title: string): Removal['test'] => ['unit/session/job-journal.test.ts', title];
+const onQuit = (title: string): Removal['test'] => ['unit/electron/main/shutdown.test.ts', title];
+const resumed = inJob('a job whose journal meets a full disk stops, and later repeats only what was not stored');
+const cancelled = onQuit('%s with unstored work asks each time, and closes nothing if the user cancels');
 
 export const onlyCopy: RuleTable = {
+  'electron/main/shutdown.ts': [
+    { rule: 'quitting asks before it loses work', edit: ['if (mustAsk()) return void ask();', ''], test: cancelled },
+    {
+      rule: 'the window stays open during that question',
+      edit: ['if (!mustAsk()) return;', 'return;'],
+      test: cancelled,
+    },
+    {
+      rule: 'Cancel discards nothing',
+      edit: ['asking = false; //', 'asking = false; mayDiscard = true; //'],
+      test: cancelled,
+    },
+    {
+      rule: 'quitting waits for a last attempt to store',
+      edit: ['close().catch(report), late', 'close().catch(report), null'],
+      test: onQuit('%s with unstored work ends the app if the user agrees, after a last attempt to store it'),
+    },
+  ],
+  'src/session/jobs/job-journal.ts': [
+    { rule: 'a journal is only appended to', edit: ["'a+'", "'w+'"], test: resumed },
+    { rule: 'half a line is no result', edit: ['!== hashOf(json)) continue;', "=== '') continue;"], test: resumed },
+    { rule: 'half a line spoils no later line', edit: ['else if (rest.length > 0)', 'else if (false)'], test: resumed },
+    {
+      rule: 'half a header is replaced',
+      edit: ['truncateSync(path);', ';'],
+      test: inJob('a journal that was begun on a full disk still names the engine of its results'),
+    },
+    {
+      rule: 'half a line hides no earlier line',
+      edit: [', ...(journal.#lines.get(key) ?? [])', ''],
+      test: inJob('a stored result survives half a line for the same piece from another process'),
+    },
+  ],
   'src/util/system/write-file.ts': [
     {
       rule: 'a write that fails leaves the old file',

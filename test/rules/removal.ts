@@ -13,7 +13,9 @@ export async function quickTestsOf(file: string, removed: Rule | null): Promise<
   const modules = new Modules(texts, {
     vitest: stub,
     // Some tests read the source as text.
-    'node:fs': { ...fs, readFileSync: (path: string, how: 'utf8') => texts.get(path) ?? fs.readFileSync(path, how) },
+    'node:fs': Object.create(fs, {
+      readFileSync: { value: (path: string, how: 'utf8') => texts.get(path) ?? fs.readFileSync(path, how) },
+    }),
     // The test itself must notice, and not an assertion in the source.
     ...(removed && { [join(root, 'src/util/assert.ts')]: { assert() {} } }),
   });

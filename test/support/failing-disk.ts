@@ -33,6 +33,11 @@ export class FailingDisk {
   constructor() {
     const { open } = fs.promises;
     replace(fs.promises, 'open', async (...given: Parameters<typeof open>) => this.#failing(await open(...given)));
+    const { appendFileSync } = fs;
+    replace(fs, 'appendFileSync', (file: number, text: string) => {
+      appendFileSync(file, this.isFull ? text.slice(0, text.length >> 1) : text);
+      if (this.isFull) refuse('ENOSPC', 'write');
+    });
     onTestFinished(async () => {
       this.isFull = false;
       await Promise.all(this.#apps.map((app) => app.close()));

@@ -1,5 +1,4 @@
 import {
-  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -14,7 +13,6 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { ProcessIdentity } from '#util/process-identity.ts';
 import { removeFolder } from '#util/system/busy-files.ts';
-import { computerFailure } from '#util/system/computer-failures.ts';
 import { ranOnThisMachine } from '#util/system/machine.ts';
 import { isRunning, ownIdentity } from '#util/system/process-identity.ts';
 import { systemFault } from '#util/system/system-errors.ts';
@@ -30,16 +28,6 @@ export function dataFolderProblem(folder: string): string {
   } catch (error) {
     const { reason, remedy } = systemFault(error, 'write');
     return `Synod keeps its data in ${folder}, which cannot be written: ${reason}. ${remedy} To choose a folder, use --user-data-dir DIR`;
-  }
-}
-
-/** Whether the folder exists, and at worst its disk is full or failing. The window then opens, and its run waits. */
-export function isUsableLater(folder: string): boolean {
-  try {
-    tryWriting(folder);
-    return true;
-  } catch (error) {
-    return computerFailure(error) !== null && existsSync(folder);
   }
 }
 

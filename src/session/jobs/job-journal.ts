@@ -4,7 +4,7 @@
  * Lines are only appended, each in one write, so several processes on one machine can use the same journal.
  */
 import { createHash } from 'node:crypto';
-import { appendFileSync, closeSync, createReadStream, openSync, readSync } from 'node:fs';
+import { appendFileSync, closeSync, createReadStream, openSync, readSync, truncateSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { systemCode } from '#util/system/system-errors.ts';
 
@@ -48,7 +48,8 @@ export class JobJournal {
   reused = 0;
   readonly #file: number;
   readonly #keyOf: (piece: unknown) => string;
-  readonly #lines = new Map<string, { readonly start: number; readonly length: number }>();
+  /** By key. Processes that share the journal can each have written a line for one piece. */
+  readonly #lines = new Map<string, { readonly start: number; readonly length: number }[]>();
 
   private constructor(path: string, keyOf: (piece: unknown) => string) {
     this.#file = openSync(path, 'a+');
@@ -65,27 +66,31 @@ export class JobJournal {
     for await (const chunk of createReadStream(path)) {
       rest = Buffer.concat([rest, chunk as Buffer]);
       for (let length = rest.indexOf(NEWLINE); length >= 0; length = rest.indexOf(NEWLINE)) {
-        journal.#lines.set(rest.toString('latin1', 0, Math.min(length, HASH_LENGTH)), { start, length });
+        const key = rest.toString('latin1', 0, Math.min(length, HASH_LENGTH));
+        journal.#lines.set(key, [{ start, length }, ...(journal.#lines.get(key) ?? [])]);
         start += length + 1;
         rest = rest.subarray(length + 1);
       }
     }
-    // A kill can leave half a line.
-    if (rest.length > 0) appendFileSync(journal.#file, '\n');
-    else if (start === 0) appendFileSync(journal.#file, `engine ${engine} ${build}\n`);
+    // A kill or a full disk can leave half a line. Under half a header, a later Synod could not use the results.
+    const lacksHeader = start === 0 && 'engine '.startsWith(rest.toString('latin1', 0, 'engine '.length));
+    if (lacksHeader && rest.length > 0) truncateSync(path);
+    if (lacksHeader) appendFileSync(journal.#file, `engine ${engine} ${build}\n`);
+    else if (rest.length > 0) appendFileSync(journal.#file, '\n');
     return journal;
   }
 
-  /** Returns null if the piece has no line, or a damaged one. */
+  /** Returns null if the piece has no intact line. */
   find(piece: unknown): PieceRecord | null {
-    const line = this.#lines.get(this.#keyOf(piece));
-    if (line === undefined) return null;
-    const bytes = Buffer.alloc(line.length);
-    readSync(this.#file, bytes, 0, line.length, line.start);
-    const json = bytes.toString('utf8', 2 * HASH_LENGTH + 2);
-    if (bytes.toString('latin1', HASH_LENGTH + 1, 2 * HASH_LENGTH + 1) !== hashOf(json)) return null;
-    this.reused++;
-    return JSON.parse(json) as PieceRecord;
+    for (const { start, length } of this.#lines.get(this.#keyOf(piece)) ?? []) {
+      const bytes = Buffer.alloc(length);
+      readSync(this.#file, bytes, 0, length, start);
+      const json = bytes.toString('utf8', 2 * HASH_LENGTH + 2);
+      if (bytes.toString('latin1', HASH_LENGTH + 1, 2 * HASH_LENGTH + 1) !== hashOf(json)) continue;
+      this.reused++;
+      return JSON.parse(json) as PieceRecord;
+    }
+    return null;
   }
 
   add(piece: unknown, record: PieceRecord): void {

@@ -6,7 +6,7 @@
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import { FRAME_EVENTS_MAX, type Frame, type Playback } from '#cluster/events/frames.ts';
 import type { Run } from '#cluster/setup/run.ts';
-import type { Resumption } from '#cluster/replayer/messages.ts';
+import type { LoadResult, Resumption } from '#cluster/replayer/messages.ts';
 import type { RunMark } from '#cluster/threads/messages.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { Expected } from '#scenario/expect.ts';
@@ -47,6 +47,8 @@ export class ResumingCluster implements ClusterHandle {
   #pauseAt: number | null = null;
   #isAttached = false;
   #isClosed = false;
+  /** Whether a program on the real clock has ended with its threads, and must not start again. */
+  #isStopped = false;
   #lastFrame: Frame | null = null;
   /** The number of frames that earlier threads sent. */
   #earlierFrames = 0;
@@ -71,7 +73,7 @@ export class ResumingCluster implements ClusterHandle {
       if (!(error instanceof SystemFailure && options.isFirst && cluster.#canResume)) throw error;
       cluster.#fail(error);
     }
-    if (!cluster.#canResume) return cluster;
+    if (cluster.#isWallClock) return cluster;
     replayer.onFailure = (failure) => cluster.#fail(failure);
     if (replayer.failure) cluster.#fail(replayer.failure);
     return cluster;
@@ -86,7 +88,6 @@ export class ResumingCluster implements ClusterHandle {
   step: ClusterHandle['step'] = (due, hidden) => this.#ask((threads) => threads.step(due, hidden));
   advance: ClusterHandle['advance'] = (by) => this.#ask((threads) => threads.advance(by));
   status: ClusterHandle['status'] = () => this.#ask((threads) => threads.status());
-  stop: ClusterHandle['stop'] = () => this.#ask((threads) => threads.stop());
   follow: ClusterHandle['follow'] = (port) => this.#threads?.follow(port);
 
   inspect: ClusterHandle['inspect'] = (node) =>
@@ -99,6 +100,17 @@ export class ResumingCluster implements ClusterHandle {
     this.#ask(
       (threads) => threads.snapshot(),
       () => ({ run: this.#run, ...this.#mark, marks: [] }),
+    );
+
+  stop: ClusterHandle['stop'] = () =>
+    this.#ask(
+      (threads) => threads.stop(),
+      async (failure) => {
+        if (!this.#isWallClock) throw failure;
+        this.#isStopped = true;
+        this.#halt.close();
+        await this.#threads?.close();
+      },
     );
 
   allow: ClusterHandle['allow'] = (launch) => {
@@ -131,6 +143,7 @@ export class ResumingCluster implements ClusterHandle {
 
   attach(): Promise<void> {
     this.#isAttached = true;
+    if (this.#isStopped) return this.#showEnd();
     return this.#ask(
       (threads) => threads.attach(),
       () => {
@@ -155,9 +168,21 @@ export class ResumingCluster implements ClusterHandle {
     return { header: this.#options.header, journal: [...this.#journal] };
   }
 
-  /** The memory of a program on the real clock ends with its processes. */
+  get #isOver(): boolean {
+    return this.#isClosed || this.#isStopped;
+  }
+
+  get #isWallClock(): boolean {
+    return programOf(this.#options.header)?.mode === 'wall-clock';
+  }
+
+  get #hasBegun(): boolean {
+    return this.#mark.end.seq > 0 || this.#journal.length > 0;
+  }
+
+  /** The memory of a program on the real clock ends with its processes, so it can only start from the beginning. */
   get #canResume(): boolean {
-    return programOf(this.#options.header)?.mode !== 'wall-clock';
+    return !this.#isWallClock || (!this.#hasBegun && this.#shownEvents === 0);
   }
 
   /** @param halted answers in place of the threads. Without it, a halted run refuses the request */
@@ -200,7 +225,7 @@ export class ResumingCluster implements ClusterHandle {
     if (this.#halt.failure !== null) return;
     this.#engine.logFailure?.(failure);
     this.#showPaused();
-    if (!this.#canResume) return this.#giveUp(`${sentence(failure)} A program on the real clock cannot be paused.`);
+    if (!this.#canResume) return this.#stopProgram(failure);
     this.#earlierFrames = this.#lastFrame?.frame ?? 0;
     // A router that died has not reported its last moment. A frame has it, except for a program's latest output.
     const shown = { at: this.#lastFrame?.now ?? 0, seq: this.#shownEvents };
@@ -216,6 +241,21 @@ export class ResumingCluster implements ClusterHandle {
     });
   }
 
+  #stopProgram(failure: SystemFailure): void {
+    this.#isStopped = true;
+    this.#halt.close();
+    this.#giveUp(`${sentence(failure)} A program on the real clock cannot be paused.`);
+    if (this.#lastFrame === null) void this.#showEnd();
+  }
+
+  /** Shows the last moment of a stopped program to a window that has no frame of it. */
+  async #showEnd(): Promise<void> {
+    // The replayer reports its own failure.
+    await this.#replay()
+      .then(() => this.#showMoment())
+      .catch(() => {});
+  }
+
   #giveUp(detail: string): void {
     this.onLost();
     this.onProblem({ title: 'The run has stopped', detail });
@@ -224,23 +264,28 @@ export class ResumingCluster implements ClusterHandle {
   async #recover(): Promise<void> {
     let closing = this.#threads?.close();
     let moment: Resumption | null = null;
-    while (!this.#isClosed) {
+    while (!this.#isOver) {
       if (!this.hasLentReplayer) moment ??= await this.#loadMoment().catch(unlessSystemFailure);
       await closing;
       await this.#halt.wait();
-      if (moment === null || this.#isClosed) continue;
+      if (moment === null || this.#isOver) continue;
       if ((await this.#engine.checkRoom?.(this.#options.directory).catch(unlessSystemFailure)) === null) continue;
       if ((await this.#startThreads(moment).catch(unlessSystemFailure)) !== null) return this.#continue();
       [closing, moment] = [this.#threads?.close(), null];
+      if (!this.#canResume) return this.#stopProgram(this.failure!);
       this.#halt.fail(this.failure!);
     }
   }
 
-  async #loadMoment(): Promise<Resumption> {
+  #replay(): Promise<LoadResult> {
     const { run, expected } = this.#options;
+    return this.#replayer.load(this.#run, this.#mark.end, { run, expectations: expected });
+  }
+
+  async #loadMoment(): Promise<Resumption> {
     this.#replayer.revive?.();
     const { end } = this.#mark;
-    const { divergence, digest } = await this.#replayer.load(this.#run, end, { run, expectations: expected });
+    const { divergence, digest } = await this.#replay();
     if (divergence !== null) throw new Error(`the halted run does not replay: ${divergence}`);
     this.#mark = { end, digest };
     this.onJournal([], this.#mark);
@@ -251,22 +296,22 @@ export class ResumingCluster implements ClusterHandle {
   /** Resolves once every node has its disk again. */
   async #startThreads(moment: Resumption): Promise<void> {
     // A run that never began still has its opening to play.
-    const hasBegun = moment.end.seq > 0 || this.#journal.length > 0;
+    const hasBegun = this.#hasBegun;
     const threads = await this.#engine.startCluster({
       ...this.#options,
       ...(hasBegun && { resume: moment, headStart: 0 }),
-      playback: { ...this.#playback, playing: false },
+      playback: { ...this.#playback, playing: this.#isWallClock },
       replayer: this.#replayer.port(),
     });
     this.#threads = this.#listenTo(threads);
-    if (this.#isClosed) return threads.close().then(() => this.#engine.discard(this.#options.directory));
+    if (this.#isOver) return threads.close().then(() => this.#engine.discard(this.#options.directory));
     await (hasBegun || this.#playback.playing ? threads.status() : threads.step(true));
     // The replayer may have failed meanwhile too.
     await this.#replayer.overview();
   }
 
   async #continue(): Promise<void> {
-    if (this.#isClosed) return;
+    if (this.#isOver) return;
     this.#halt.resume();
     await Promise.all([
       this.pauseAt(this.#pauseAt),
@@ -303,7 +348,7 @@ export class ResumingCluster implements ClusterHandle {
     const { at, seq } = this.#mark.end;
     const missed = Math.min(Math.max(0, seq - this.#shownEvents), FRAME_EVENTS_MAX);
     const { world, events, views } = await this.#replayer.seek(seq, missed, 0);
-    if (this.#halt.failure !== null) this.#showStill({ now: at, world, events, views });
+    if (this.#halt.failure !== null || this.#isStopped) this.#showStill({ now: at, world, events, views });
   }
 }
 

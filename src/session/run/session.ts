@@ -280,7 +280,9 @@ export class RunSession {
   }
 
   info(branch: number, file: string, { stage = [], notes = [] }: Pick<RunFile, 'stage' | 'notes'>): SessionInfo {
-    const { run, header, title, playback, readOnly } = this;
+    const { run, header, title, readOnly } = this;
+    // A run that fails before its first frame has had no frame to say that it is paused.
+    const playback = this.cluster.failure === null ? this.playback : { ...this.playback, playing: false };
     const info = {
       run,
       header,

@@ -21,6 +21,7 @@ import { failureLine, programLine } from './program-line.ts';
 import { repeatText } from './repeats.ts';
 import { isSlotRecent, tallyAt } from './slots.ts';
 import { causeReason, causeSentence, isAskersOwn, obstacleIn, stallOn, type Causes } from './stall.ts';
+import { startingLine } from './starting.ts';
 import { quorumsOf, stuckOf, votersOf } from './voters.ts';
 import {
   abridged,
@@ -330,7 +331,7 @@ function stuckLine(world: World): HeadlineDraft | null {
   const servers = votersOf(world).flatMap((node) => world.nodes.get(node) ?? []);
   if (servers.some(({ incarnation, view }) => incarnation === 0 && view === null))
     return {
-      what: say`The nodes are starting.`,
+      what: startingLine(world),
       why: say`So far: ${`${servers.filter(({ up }) => up).length} of ${servers.length}`}.`,
     };
   const cause = obstacleIn(world);

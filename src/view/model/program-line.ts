@@ -9,6 +9,7 @@ import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';
 import { leaderOf } from './leader.ts';
+import { startingLine } from './starting.ts';
 import { shortened } from './words.ts';
 
 const CAUSE_MAX = 120;
@@ -35,6 +36,7 @@ export function failureLine(world: World): FaceHeadline | null {
 export function programLine(world: World, slot: number): FaceHeadline {
   const failure = failureLine(world);
   if (failure !== null) return failure;
+  if (world.seq === 0) return { what: startingLine(world), why: say`` };
   const { what, why } = faceIn(world).now(clusterOf(world), slot)!;
   const parts = [islandLine(world), why.text === '' ? repliesLine(world) : why];
   return {

@@ -14,6 +14,7 @@ import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { adoptedDecision, briefDecision, type HeadlineText } from './headline.ts';
+import { startingLine } from './starting.ts';
 import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
 import { linkWordings } from './link-changes.ts';
@@ -132,7 +133,7 @@ function wordingsOf(
 ): { facts: Statement[]; remark: Statement[] }[] {
   const face = faceIn(world);
   const servers = [...world.nodes.values()].filter(({ node }) => !isClient(node));
-  if (isStarting(world)) return [{ facts: [say`The nodes are starting.`], remark: [] }];
+  if (isStarting(world)) return [{ facts: [startingLine(world)], remark: [] }];
   const running = servers.filter(({ up }) => up).map(({ node }) => node);
   const down = servers.filter(({ up, view }) => !up && view !== null).map(({ node }) => node);
   const frozen = servers.filter((one) => isFrozen(one, world.at)).map(({ node }) => node);

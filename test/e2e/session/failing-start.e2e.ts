@@ -1,6 +1,6 @@
 /** Failures of the computer that precede the window's first frame. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { outDir } from '#build/setup/paths.mjs';
 import { sample } from '#test/support/breadth.ts';
@@ -12,11 +12,16 @@ const PAUSED = 'The run is paused by a problem with this computer';
 const ARGS = ['--seed', '1', '--nodes', '3'];
 const NO_THREADS = /too many processes or threads/;
 
-async function expectNamed({ page, userData }: SynodApp, cause: RegExp): Promise<void> {
+async function expectPaused({ page }: SynodApp, cause: RegExp): Promise<void> {
   await expect(page.getByText(PAUSED)).toBeVisible();
   await expect(page.getByText(cause).first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  const log = readFileSync(join(userData, 'logs', 'errors.log'), 'utf8');
+  await expect(page.getByText(/are starting|Starting the cluster/)).toHaveCount(0);
+}
+
+async function expectNamed(app: SynodApp, cause: RegExp): Promise<void> {
+  await expectPaused(app, cause);
+  const log = readFileSync(join(app.userData, 'logs', 'errors.log'), 'utf8');
   expect(log).toMatch(cause);
   expect(log).not.toMatch(/\n\s+at /);
 }
@@ -59,6 +64,22 @@ test('a run whose folder cannot be created at the start plays once it can @slow'
   await app.expectExactness('This run is exact');
 });
 
+test('a data folder that cannot be created is named in the window, and used once it can @slow', async ({
+  launch,
+  folder,
+}) => {
+  writeFileSync(join(folder, 'file'), '');
+  const app = await launch({ args: ARGS, userData: join(folder, 'file', 'data') });
+  await expectPaused(app, /part of the path is a file.*--user-data-dir/);
+  await expect(app.page.getByRole('group', { name: 'Headline' })).toContainText('No node has started yet.');
+  rmSync(join(folder, 'file'));
+  await expect(app.page.getByText(PAUSED)).toHaveCount(0);
+  await app.advance(10);
+  await app.expectExactness('This run is exact');
+  const log = join(app.userData, 'logs', 'errors.log');
+  await expect.poll(() => existsSync(log) && readFileSync(log, 'utf8')).toContain('--user-data-dir');
+});
+
 for (const [failure, cause] of [
   ['disk ENOSPC', /the disk is full/],
   ['node cannot-start', NO_THREADS],
@@ -87,6 +108,8 @@ for (const mode of ['lock-step', 'wall-clock'] as const)
       writeFileSync(join(folder, 'node.sh'), `SYNOD_PROGRAM_DIR='${folder}'\n${shellNode(mode)}`);
       const app = await launch({ args: ['--program', `sh ${join(folder, 'node.sh')}`], variables: failing(failure) });
       await expect(app.page.getByText(cause).first()).toBeVisible();
+      if (failure.startsWith('router')) await expect(app.page.getByText(PAUSED)).toBeVisible();
+      await expect(app.page.getByText(/are starting|Starting the cluster/)).toHaveCount(0);
       await expect(app.page.getByRole('button', { name: 'New run…' })).toBeEnabled();
       expect(readFileSync(join(app.userData, 'logs', 'errors.log'), 'utf8')).toMatch(cause);
     });

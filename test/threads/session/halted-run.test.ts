@@ -91,6 +91,7 @@ test.runIf(POSIX)('a lock-step program continues in new processes, and is not bl
 test.runIf(POSIX)('a program on the real clock is stopped, and is not blamed', async () => {
   const { service, start, threads, sent } = watchedApp(shellNode('wall-clock'));
   await start();
+  await eventually(() => expect(service.document.session.mark.seq).toBeGreaterThan(0));
   await threads.at(-1)!.terminate();
   await eventually(() =>
     expect(sent('problem').map(({ title }) => title)).toEqual(['The run has stopped', 'Nothing is lost']),

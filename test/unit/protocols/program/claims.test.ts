@@ -135,7 +135,7 @@ it('immediate error replies count as one outage, not as answers', () => {
 it('nothing is said about leaders or Agreement if the program reports nothing', () => {
   const run = programRun('wall-clock', proxyTo('lin-kv'));
   const look = watch(run);
-  expect(headlineOf(look(), 0, false).rest).toBe('The servers are starting.');
+  expect(headlineOf(look(), 0, false).rest).toBe('No node has started yet.');
   run.play(1);
   const world = look();
   expect(headlineOf(world, 0, false)).toMatchObject({ rest: 'Every server is up.', claims: [] });
