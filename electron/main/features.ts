@@ -61,7 +61,7 @@ export function desktopFeatures({ bundles, dataFolder, window, showProblem }: De
 export const featureMenus: FeatureMenus = {
   file: [
     { label: 'Compare Protocols…', action: 'compare-protocols' },
-    { label: 'Library…', action: 'library', accelerator: 'CmdOrCtrl+L' },
+    { label: 'Stories…', action: 'library', accelerator: 'CmdOrCtrl+L' },
   ],
   run: [
     { label: 'Fuzz and Search…', action: 'lab', accelerator: 'CmdOrCtrl+E' },

@@ -84,7 +84,7 @@ export const playbackActions: readonly Action[] = [
     id: 'select-node',
     group: 'Node',
     title: 'Select a node',
-    meaning: 'Shows its memory and its disk.',
+    meaning: 'Opens its log.',
     icon: Focus,
     chords: ['1', '2', '3', '4', '5', '6', '7', '8', '9'],
     chordsText: '1 – 9',

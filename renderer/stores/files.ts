@@ -117,7 +117,7 @@ export const useFiles = defineStore('files', () => {
   }
 
   async function library(): Promise<readonly LibraryListing[]> {
-    const answer = await run.withErrorToast('Open the library', bridge.request('library:list', undefined));
+    const answer = await run.withErrorToast('List the stories', bridge.request('library:list', undefined));
     return answer.ok ? answer.value : [];
   }
 

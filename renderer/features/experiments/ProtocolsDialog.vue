@@ -62,7 +62,7 @@ const sources = computed(() => {
     {
       value: 'ready',
       title: 'A ready-made comparison',
-      meaning: 'Lists the comparisons and experiments of the catalogue.',
+      meaning: 'Lists the ready-made comparisons and experiments.',
     },
   ];
 });

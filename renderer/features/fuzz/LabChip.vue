@@ -27,7 +27,7 @@ const tip = computed(() => {
       type="button"
       class="bar-chip"
       :class="{ alarm: job.found > 0 }"
-      :aria-label="`Lab: ${text}`"
+      :aria-label="`Fuzz and search: ${text}`"
       @click="lab.show(job.kind)"
     >
       <FlaskConical aria-hidden="true" />{{ text }}

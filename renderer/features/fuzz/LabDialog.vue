@@ -41,7 +41,7 @@ watch(isTabRunning, (runs) => runs && scrollToShow(outcomes.value?.[0], 'start')
 </script>
 
 <template>
-  <UiDialog title="Lab" width="940px" height="670px" @close="emit('close')">
+  <UiDialog title="Fuzz and search" width="940px" height="670px" @close="emit('close')">
     <TabsRoot v-model="lab.tab" class="lab">
       <TabsList class="tabs" aria-label="Kind of job">
         <!-- A native title instead of a tooltip, which would open when the dialog focuses the first tab. -->

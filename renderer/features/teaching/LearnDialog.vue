@@ -100,7 +100,7 @@ watch([kind, query], () => scrollToShow(list.value, 'start'), { flush: 'post' })
         ref="field"
         v-model="query"
         placeholder="Search"
-        aria-label="Search the catalogue"
+        aria-label="Search in Learn"
         @keydown.enter="startFirst"
         @keydown.down="moveAmongCards"
       />

@@ -185,7 +185,7 @@ async function scene(person: Person, size: (typeof SIZES)[number], theme: (typeo
 async function lab(person: Person): Promise<void> {
   const { page } = person;
   await person.menu('lab');
-  const dialog = page.getByRole('dialog', { name: 'Lab' });
+  const dialog = page.getByRole('dialog', { name: 'Fuzz and search' });
   await expectAccessible(person, 'the lab, before anything');
   await dialog.getByRole('combobox', { name: 'How it is broken' }).click();
   await page.getByRole('option', { name: 'promise-not-stored' }).click();

@@ -89,8 +89,8 @@ test('every listed shortcut works after a click @slow', async ({ person }) => {
     'Propose or request…': () => expect(dialog('Propose a value')).toBeVisible(),
     'Find or do…': () => expect(dialog('Find or do')).toBeVisible(),
     'New run…': () => expect(dialog('New run')).toBeVisible(),
-    'Library…': () => expect(dialog('Learn')).toBeVisible(),
-    'Fuzz and search…': () => expect(dialog('Lab')).toBeVisible(),
+    'Stories…': () => expect(dialog('Learn')).toBeVisible(),
+    'Fuzz and search…': () => expect(dialog('Fuzz and search')).toBeVisible(),
   };
 
   await page.keyboard.press('?');

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { protocolNamed } from '#protocols/kits.ts';
+import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
 import { readCondition } from '#scenario/conditions.ts';
 import { readExpectation } from '#scenario/expectations.ts';
 import { conditionMeanings } from '#scenario/meanings.ts';
@@ -8,11 +9,13 @@ import { scenarioRun } from '#scenario/start.ts';
 import { blocksOf, pages } from '../../manual/pages.ts';
 import { outcome, played } from '../../support/scenarios.ts';
 
-const examples = pages.flatMap((page) =>
+const files = pages.flatMap((page) =>
   blocksOf(page, 'yaml')
     .filter((block) => block.startsWith('synod:'))
     .map((text) => ({ page: page.name, text })),
 );
+const comparisons = files.filter(({ text }) => isComparisonText(text, 'example.yaml'));
+const examples = files.filter((file) => !comparisons.includes(file));
 const vocabulary = { protocol: protocolNamed('paxos'), nodes: [1, 2, 3, 4, 5], clients: 2 };
 
 test('the manual has example scenarios', () => expect(examples.length).toBeGreaterThanOrEqual(5));
@@ -26,6 +29,10 @@ test.each(examples)('an example in $page runs and meets its expectations', ({ te
   expect(cluster.scheduler.refused).toEqual([]);
   expect(cluster.run().journal).toHaveLength(run.header.script?.length ?? 0);
   if (run.expected !== null) expect(outcome(run, cluster).filter(({ state }) => state !== 'met')).toEqual([]);
+});
+
+test.each(comparisons)('a comparison in $page is valid', ({ text }) => {
+  expect(parseComparison(text, 'example.yaml').compared.length).toBeGreaterThan(1);
 });
 
 /** Returns the code spans that are concrete examples, not templates with VALUE or [brackets]. */

@@ -211,17 +211,17 @@ describe('the search', () => {
 });
 
 describe('a background job of the lab', () => {
-  const chip = () => document.querySelector('[aria-label^="Lab:"]')?.getAttribute('aria-label');
+  const chip = () => document.querySelector('[aria-label^="Fuzz and search:"]')?.getAttribute('aria-label');
 
   it('a background job shows its status in the bar until the lab is opened', SLOW, async () => {
     show(LabChip);
     expect(chip()).toBeUndefined();
     await lab.fuzz({ protocol: 'paxos', mutant: null, runs: 4, seed: 1, shrink: false });
     await settled();
-    expect(chip()).toBe('Lab: Fuzzing');
+    expect(chip()).toBe('Fuzz and search: Fuzzing');
     await work();
-    expect(chip()).toBe('Lab: Fuzzed');
-    one('[aria-label^="Lab:"]').click();
+    expect(chip()).toBe('Fuzz and search: Fuzzed');
+    one('[aria-label^="Fuzz and search:"]').click();
     await settled();
     expect(on.ui.dialog).toEqual({ name: 'lab' });
     expect(chip()).toBeUndefined();

@@ -62,7 +62,7 @@ it('the catalogue has a card for every file, and filters them by kind and by wor
   expect(texts('.remark, .title')).toEqual(['Nothing matches this text.']);
 });
 
-it('Library opens the catalogue at the stories, where arrows move and Enter opens the first', SLOW, async () => {
+it('Stories opens Learn at the stories, where arrows move and Enter opens the first', SLOW, async () => {
   await perform('library');
   press('ArrowDown');
   expect(document.activeElement).toBe(document.querySelector('.choice-card'));
@@ -94,7 +94,7 @@ it('Compare protocols asks one thing at a time, and leads to the ready-made comp
 it('Find has what the run menu leaves out', SLOW, async () => {
   await perform('find');
   for (const name of [
-    'Library',
+    'Stories',
     'Experiment with this run',
     'Save as a scenario',
     'Explore from here',

@@ -6,7 +6,7 @@ test('the fuzzer catches a mutant, and its finding opens paused at the violation
   const { page } = person;
   await person.begin({ seed: 41 });
   await page.keyboard.press('ControlOrMeta+e');
-  const lab = page.getByRole('dialog', { name: 'Lab' });
+  const lab = page.getByRole('dialog', { name: 'Fuzz and search' });
   await lab.getByRole('combobox', { name: 'How it is broken' }).click();
   await page.getByRole('option', { name: 'promise-not-stored' }).click();
   await lab.getByLabel('Runs', { exact: true }).fill('200');
@@ -38,7 +38,7 @@ test('a small scope is searched to its end, and a large one until it is cancelle
   await expect(lab.getByRole('progressbar', { name: 'The search so far' })).not.toHaveClass(/over/);
   await expect(lab.locator('dl.counts')).toContainText('Distinct states');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Lab: Searching' }).click();
+  await page.getByRole('button', { name: 'Fuzz and search: Searching' }).click();
   await lab.getByRole('button', { name: 'Cancel the search' }).click();
   await expect(lab.getByText(/^[\d,]+ states were searched\. No violation/)).toBeVisible();
 });
@@ -58,7 +58,7 @@ test('a search can start from the current state of the run @long', async ({ pers
 
 async function search({ page }: Person) {
   await page.keyboard.press('ControlOrMeta+e');
-  const lab = page.getByRole('dialog', { name: 'Lab' });
+  const lab = page.getByRole('dialog', { name: 'Fuzz and search' });
   await lab.getByRole('tab', { name: 'Search' }).click();
   return lab;
 }
@@ -70,7 +70,7 @@ test('the open program is fuzzed, and its finding opens @long', async ({ launch 
   const app = await launch({ args: ['--program', `"${process.execPath}" "${file}" --bug`, '--nodes', '1'] });
   const { page } = app;
   await page.keyboard.press('ControlOrMeta+e');
-  const lab = page.getByRole('dialog', { name: 'Lab' });
+  const lab = page.getByRole('dialog', { name: 'Fuzz and search' });
   for (const name of ['Partition', 'Cut', 'Loss', 'Latency']) await lab.getByRole('checkbox', { name }).uncheck();
   await lab.getByRole('button', { name: 'Start fuzzing' }).click();
   const finding = lab.locator('[data-finding]');

@@ -131,7 +131,7 @@ test('a test finds a wrong reply, and its finding opens at that reply @long', as
   await page.getByRole('button', { name: 'Stop the program' }).click();
   await page.getByRole('heading', { level: 1 }).getByRole('button').click();
   await page.getByRole('menuitem', { name: 'Test the program…' }).click();
-  const lab = page.getByRole('dialog', { name: 'Lab' });
+  const lab = page.getByRole('dialog', { name: 'Fuzz and search' });
   await lab.getByRole('button', { name: 'Start test' }).click();
   await expect(lab.getByRole('list', { name: 'Stages' })).toContainText('Failed: Linearizability');
   await expect(lab).toContainText('The program is not safe');
@@ -148,7 +148,7 @@ test('a test of a Paxos shows the ballots of its finding, which opens at the bro
   await startPaxos(app, folder, (source) => source.replace('!BUG', 'false'));
   await page.getByRole('heading', { level: 1 }).getByRole('button').click();
   await page.getByRole('menuitem', { name: 'Test the program…' }).click();
-  const lab = page.getByRole('dialog', { name: 'Lab' });
+  const lab = page.getByRole('dialog', { name: 'Fuzz and search' });
   await lab.getByRole('button', { name: 'Start test' }).click();
   await expect(lab.getByRole('list', { name: 'Stages' })).toContainText('Failed: ProposalSafe');
   await expect(lab.locator('pre')).toContainText('ballot | proposal');

@@ -42,7 +42,7 @@ export const sweepCommand = declareCommand(
     operand: {
       syntax: '<FILE...>',
       value: { ...path, words: Object.keys(experiments) },
-      help: 'a scenario, a comparison, a name from the library, or - for standard input; with --merge: results of shards',
+      help: 'a scenario, a comparison, a name from synod library, or - for standard input; with --merge: results of shards',
     },
     options: {
       vary: option(

@@ -10,7 +10,7 @@ export const gradeCommand = declareCommand(
     summary: 'Grade saved runs and traces against a challenge',
     details:
       'Every file gets a row. The exit code is 0 whatever the grades are, and 2 if no submission is found. An --out that ends in .csv, .json or .jsonl implies that format.',
-    leading: { syntax: '<CHALLENGE>', help: 'a challenge of the library, or a scenario file with a challenge' },
+    leading: { syntax: '<CHALLENGE>', help: 'a built-in challenge, or a scenario file with a challenge' },
     operand: {
       syntax: '<FILE...>',
       value: { ...path, words: Object.keys(challenges) },
