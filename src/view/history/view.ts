@@ -55,8 +55,8 @@ export function laneAt(picture: HistoryPicture, { scroll, laneHeight }: PictureV
   return y < head || lane >= picture.lanes.length ? -1 : lane;
 }
 
-/** The wrong reply, and the operations that stand out with it: those that it clashes with, or else all on its objects. */
-export function markedIn({ calls, longest, clash = [] }: LinearizabilityFailure): HistoryDrawing['failure'] {
+/** The wrong reply, and the operations that stand out with it: those that it clashes with. */
+export function markedIn({ calls, longest, clash = calls }: LinearizabilityFailure): HistoryDrawing['failure'] {
   const { blocked } = longest[0]!;
-  return { calls: new Set(clash.length > 0 ? [...clash, blocked] : calls), blocked };
+  return { calls: new Set([...clash, blocked]), blocked };
 }

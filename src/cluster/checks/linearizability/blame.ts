@@ -56,7 +56,12 @@ export function* blameSteps(
   });
   let found = yield* firstWrongReply(history, all, own, failure, options);
   if (found === null && own.length < all.length) found = yield* firstWrongReply(history, own, own, failure, options);
-  if (found === null) return { ...failure, longest: [{ ...failure.longest[0]!, isGuess: true }], clash: [] };
+  if (found === null) {
+    const guess = failure.longest[0]!;
+    const clash = yield* clashOf(new Map(calls.entries()), guess.blocked, failure, options);
+    const concerned = [...new Set([...failure.calls, ...clash])].sort((a, b) => calls[a]!.invoked - calls[b]!.invoked);
+    return { ...failure, calls: concerned, longest: [{ ...guess, isGuess: true }], clash };
+  }
 
   const { blocked, before } = found;
   const possible = [...before.keys()].filter((index) => !tookNoEffect(before.get(index)!));

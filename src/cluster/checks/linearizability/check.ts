@@ -40,7 +40,7 @@ export interface LinearizabilityFailure {
    * operation has the first wrong reply.
    */
   readonly longest: readonly PartialOrder[];
-  /** Set by `blameSteps`: the few operations that this reply contradicts; empty if none can be singled out. */
+  /** Set by `blameSteps`: the few operations that this reply contradicts; empty if it is wrong by itself. */
   readonly clash?: readonly number[];
 }
 

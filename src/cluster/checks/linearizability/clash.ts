@@ -1,118 +1,166 @@
 /**
- * Picks the few operations that a wrong reply contradicts. Whenever an operation is picked, so is every write that it may
- * have seen. So an order of the whole history would also explain the picked ones, and leaving out the others invents no
- * contradiction.
+ * Picks the few operations that a wrong reply contradicts. Whenever an operation is picked, so are its sources. So an
+ * order of the whole history would also explain the picked ones, and leaving out the others invents no contradiction.
  */
-import { groupBy } from '#util/group-by.ts';
 import { checkHistorySteps, type HistoryCheckOptions } from './check.ts';
 import type { Call } from './history.ts';
 import { changesNothing, observedValue, tookNoEffect } from './model.ts';
 import type { HistoryPart } from './parts.ts';
+import { keyOf, renumbered, sourceFinder, transactionOf, valueOf } from './sources.ts';
 
-/** Limits on the operations and the states of each search, and on their number. */
-const [CALLS_MAX, STATES_MAX, TRIALS_MAX] = [2000, 10_000, 60];
+/** Limits on the operations of each search, and on the states of all searches together. */
+const [CALLS_MAX, STATES_MAX] = [2000, 400_000];
+/** Setting up a search costs about as much as this many states. */
+const STATES_PER_TRIAL = 1000;
 const WRITES_TRIED = 4;
 
+type ClashOptions = HistoryCheckOptions & { readonly hasAppends: boolean };
+
 /**
- * @param calls by index: the history up to its first wrong reply, which is that of `blocked`
- * @returns the other operations, in the order of their invocation; empty if there are too many, or transactions
+ * @param calls by index: a history in which `part` has no order
+ * @returns the other operations, in the order of their invocation. At a limit, these are more than necessary, at worst
+ * the whole part. Empty only if nothing else could have written what the reply shows.
  */
 export function* clashOf(
   calls: ReadonlyMap<number, Call>,
   blocked: number,
   part: HistoryPart,
-  options: HistoryCheckOptions & { readonly hasAppends: boolean },
+  options: ClashOptions,
 ): Generator<void, number[]> {
-  const callAt = (index: number): Call => calls.get(index)!;
-  const isOfKey = ({ operation }: Call): boolean => 'key' in operation && operation.type !== 'write';
-  if (!part.calls.every((index) => isOfKey(callAt(index)))) return [];
-  const sourcesOf = sourceFinder(callAt, part.calls, options.hasAppends);
-  // A swap that is said to have failed may have taken effect, if it found what it expected.
-  const enablers = sourcesOf({ ...callAt(blocked), result: null });
-  let trials = 0;
+  const search = new ClashSearch(calls, blocked, part, options);
+  const others = part.calls.filter((index) => index !== blocked);
+  const related = search.related(others);
+  const hasTransactions = part.calls.some((index) => !isOfKey(calls.get(index)!));
+  // The service's limits and a gap in the IDs depend on transactions that are otherwise irrelevant.
+  if (hasTransactions && !part.objects.includes('all')) {
+    yield* search.among(related, false);
+    if (related.length < others.length) yield* search.among(others, false);
+  }
+  yield* search.among(others, true);
+  const all = others.filter((index) => calls.get(index)!.result !== null || !changesNothing(calls.get(index)!));
+  const found = search.fewest?.filter((index) => index !== blocked) ?? all;
+  const clash = found.length > 0 ? found : search.alternatives();
+  return clash.sort((a, b) => calls.get(a)!.invoked - calls.get(b)!.invoked);
+}
 
-  /** Returns the operations with their sources if they have no order, false if they have one, and null at a limit. */
-  function* contradiction(picked: readonly number[]): Generator<void, number[] | false | null> {
-    const all = new Set([...picked, ...enablers]);
-    for (const index of all) {
-      for (const source of sourcesOf(callAt(index))) all.add(source);
-      if (all.size > CALLS_MAX) return null;
-    }
-    if (++trials > TRIALS_MAX) return null;
-    const history = { model: 'register', calls: [...all].map(callAt) } as const;
-    const { type } = yield* checkHistorySteps(history, { ...options, model: 'register', statesMax: STATES_MAX });
-    return type === 'violation' ? [...all] : type === 'unknown' ? null : false;
+const isOfKey = (call: Call): boolean => transactionOf(call) === null && keyOf(call) !== null;
+
+class ClashSearch {
+  /** The smallest set that is known to have no order. */
+  fewest: number[] | null = null;
+  private statesLeft = STATES_MAX;
+  private readonly calls: ReadonlyMap<number, Call>;
+  private readonly blocked: number;
+  private readonly part: HistoryPart;
+  private readonly options: ClashOptions;
+
+  constructor(calls: ReadonlyMap<number, Call>, blocked: number, part: HistoryPart, options: ClashOptions) {
+    this.calls = calls;
+    this.blocked = blocked;
+    this.part = part;
+    this.options = options;
   }
 
-  const picked = [blocked];
-  let others = part.calls.filter((index) => index !== blocked && callAt(index).result !== null);
-  others.sort((a, b) => callAt(b).returned - callAt(a).returned);
-  for (;;) {
-    const found = yield* contradiction(picked);
-    if (found === null) return [];
-    if (found !== false) {
-      let rest = found.length > 1 ? found : failedSource(calls, callAt(blocked));
-      // A read that was picked may only stand for a write that suffices alone.
-      for (const write of found.slice(picked.length).slice(-WRITES_TRIED)) {
-        const fewer = yield* contradiction([blocked, write]);
-        if (fewer && fewer.length < rest.length) rest = fewer;
+  /** Returns the operations on the wrong reply's key or transaction, which mostly suffice. */
+  related(indices: readonly number[]): number[] {
+    const { callAt } = this;
+    const wrong = callAt(this.blocked);
+    if (wrong.operation.type === 'begin') return indices.filter((index) => callAt(index).operation.type === 'begin');
+    const isOnKey = (call: Call): boolean => keyOf(call) !== null && keyOf(call) === keyOf(wrong);
+    const transactions = new Set([wrong, ...indices.map(callAt).filter(isOnKey)].map(transactionOf));
+    transactions.delete(null);
+    return indices.filter((index) => isOnKey(callAt(index)) || transactions.has(transactionOf(callAt(index))));
+  }
+
+  /** Searches the replies, nearest first, unless a clash is known already. @param keepsIds see `sourceFinder` */
+  *among(indices: readonly number[], keepsIds: boolean): Generator<void, void> {
+    if (this.fewest !== null) return;
+    const { blocked, callAt } = this;
+    const contradiction = this.tester(keepsIds);
+    const distance = (index: number): number => Math.abs(callAt(index).returned - callAt(blocked).returned);
+    const picked = [blocked];
+    let others = indices.filter((index) => callAt(index).result !== null).sort((a, b) => distance(a) - distance(b));
+    for (;;) {
+      const found = yield* contradiction(picked);
+      if (found === null) return;
+      if (found !== false) {
+        // A read that was picked may only stand for a write that suffices alone.
+        for (const write of found.slice(picked.length).slice(-WRITES_TRIED)) yield* contradiction([blocked, write]);
+        return;
       }
-      return rest.filter((index) => index !== blocked).sort((a, b) => callAt(a).invoked - callAt(b).invoked);
+      // Find the fewest of the nearest replies that suffice. The farthest of them is needed.
+      let [few, enough] = [0, others.length + 1];
+      while (enough - few > 1) {
+        const count = Math.min(2 * few + 1, (few + enough) >> 1);
+        const trial = yield* contradiction([...picked, ...others.slice(0, count)]);
+        if (trial === null) return;
+        if (trial === false) few = count;
+        else enough = count;
+      }
+      if (enough > others.length) return;
+      picked.push(others[enough - 1]!);
+      others = others.slice(0, enough - 1);
     }
-    // Find the fewest of the latest replies that suffice. The earliest of them is needed.
-    let [few, enough] = [0, others.length];
-    while (enough - few > 1) {
-      const count = Math.min(2 * few + 1, (few + enough) >> 1);
-      const trial = yield* contradiction([...picked, ...others.slice(0, count)]);
-      if (trial === null) return [];
-      if (trial === false) few = count;
-      else enough = count;
-    }
-    if (enough === 0) return [];
-    picked.push(others[enough - 1]!);
-    others = others.slice(0, enough - 1);
   }
-}
 
-const valueOf = ({ operation }: Call): string => (operation as { readonly value: string }).value;
-
-/** Returns a function that lists the writes that an operation may have seen. */
-function sourceFinder(callAt: (index: number) => Call, indices: readonly number[], grows: boolean) {
-  const writes = indices.filter((index) => !changesNothing(callAt(index)) && !tookNoEffect(callAt(index)));
-  const byValue = groupBy(writes, (index) => valueOf(callAt(index)));
-  const known = new Map<Call, readonly number[]>();
-
-  function matching(call: Call): readonly number[] {
-    const { operation, result } = call;
-    if (result?.type === 'not-swapped' && operation.type === 'cas')
-      return writes.filter((index) => grows || valueOf(callAt(index)) !== operation.expected);
-    const seen = result === null && operation.type === 'cas' ? operation.expected : observedValue(call);
-    if (!grows) return seen == null ? [] : (byValue.get(seen) ?? []);
-    if (seen === undefined) return [];
-    return writes.filter((index) => {
-      const write = callAt(index);
-      return (seen ?? '')[write.operation.type === 'append' ? 'includes' : 'startsWith'](valueOf(write));
+  /**
+   * For a reply that is wrong by itself: the last write of its value, which failed or was not committed, or else the
+   * writes that it could have seen instead.
+   */
+  alternatives(): number[] {
+    const { calls, callAt, options } = this;
+    const wrong = callAt(this.blocked);
+    const seen = observedValue(wrong);
+    const isSource = (call: Call) => seen != null && keyOf(call) === keyOf(wrong) && valueOf(call) === seen;
+    const known = [...calls.keys()].filter((index) => index !== this.blocked);
+    const ofType = (type: string, transaction: number | null) =>
+      known.filter((index) => callAt(index).operation.type === type && transactionOf(callAt(index)) === transaction);
+    const last = known.findLast((index) => {
+      return (tookNoEffect(callAt(index)) || callAt(index).operation.type === 'write') && isSource(callAt(index));
     });
+    const ends =
+      last === undefined ? [] : ['commit', 'abort'].flatMap((type) => ofType(type, transactionOf(callAt(last))));
+    const { sourcesOf, visibleTo } = sourceFinder(callAt, known, options.hasAppends, false, false);
+    const shown = last === undefined ? visibleTo(wrong) : [last, ...ends];
+    return closure(shown, (index) => sourcesOf(callAt(index)), Infinity)!;
   }
 
-  return (call: Call): readonly number[] => {
-    if (known.has(call)) return known.get(call)!;
-    const sources = matching(call).filter((other) => callAt(other).invoked <= call.returned);
-    // A write that had returned before another of them began, which in turn preceded the operation, was overwritten.
-    const barrier = sources
-      .map(callAt)
-      .filter(({ operation, returned }) => operation.type !== 'append' && returned < call.invoked)
-      .reduce((latest, { invoked }) => Math.max(latest, invoked), -1);
-    const possible = sources.filter((other) => callAt(other).returned >= barrier);
-    known.set(call, possible);
-    return possible;
-  };
+  private readonly callAt = (index: number): Call => this.calls.get(index)!;
+
+  /** Its result is the operations with their sources if they have no order, false if they have one, and null at a limit. */
+  private tester(keepsIds: boolean): (picked: readonly number[]) => Generator<void, number[] | false | null> {
+    const { callAt, part, options } = this;
+    const isCrowded = part.objects.includes('all');
+    const { sourcesOf, enablersOf } = sourceFinder(callAt, part.calls, options.hasAppends, keepsIds, isCrowded);
+    const enablers = enablersOf(callAt(this.blocked));
+    return (picked) =>
+      this.trial(
+        closure([...picked, ...enablers], (index) => sourcesOf(callAt(index)), CALLS_MAX),
+        keepsIds,
+      );
+  }
+
+  private *trial(indices: number[] | null, keepsIds: boolean): Generator<void, number[] | false | null> {
+    this.statesLeft -= STATES_PER_TRIAL;
+    if (indices === null || this.statesLeft <= 0) return null;
+    const picked = indices.map(this.callAt);
+    const model = picked.every(isOfKey) ? 'register' : 'database';
+    const calls = keepsIds ? picked : renumbered(picked);
+    const limits = { ...this.options, model, statesMax: this.statesLeft >> 1 } as const;
+    const { type, states } = yield* checkHistorySteps({ model, calls }, limits);
+    this.statesLeft -= states;
+    if (type !== 'violation') return type === 'unknown' ? null : false;
+    if (this.fewest === null || indices.length < this.fewest.length) this.fewest = indices;
+    return indices;
+  }
 }
 
-/** Returns the last write of the value that an operation saw, among those that are said to have had no effect. */
-function failedSource(calls: ReadonlyMap<number, Call>, wrong: Call): number[] {
-  const keyOf = ({ operation }: Call) => 'key' in operation && operation.key;
-  const seen = observedValue(wrong);
-  const isSource = (call: Call) => seen != null && keyOf(call) === keyOf(wrong) && valueOf(call) === seen;
-  return [...calls].flatMap(([index, call]) => (tookNoEffect(call) && isSource(call) ? [index] : [])).slice(-1);
+/** Returns the operations followed by their direct and indirect sources, or null if they are more than `most`. */
+function closure(indices: readonly number[], sourcesOf: (index: number) => readonly number[], most: number) {
+  const all = new Set(indices);
+  for (const index of all) {
+    for (const source of sourcesOf(index)) all.add(source);
+    if (all.size > most) return null;
+  }
+  return [...all];
 }

@@ -43,7 +43,7 @@ function verdictLines(calls: readonly Call[], verdict: LinearizabilityVerdict, s
         ? [`Linearizable: one order explains every answer ${after}. --json lists it.`]
         : [
             `Linearizable: this order explains every answer ${after}`,
-            ...orderLines(calls, verdict.order, WHOLE_ORDER_MAX),
+            ...verdict.order.map((index, at) => `${String(at + 1).padStart(6)}  ${callText(calls[index]!)}`),
           ];
     case 'unknown': {
       const used = `${countOf(verdict.states, 'state')}, ${seconds.toFixed(1)} s, ${megabytes(verdict.bytes)} MB`;
@@ -72,20 +72,12 @@ function failureLines(calls: readonly Call[], failure: LinearizabilityFailure): 
   const answered = clash.filter((index) => calls[index]!.result !== null);
   const shown = (clash.length > FEW && answered.length > 0 ? answered : clash).slice(-SHOWN);
   if (clash.length > 0) lines.push('  It clashes with:', ...shown.map(listed));
+  else lines.push('  It is wrong by itself: no other operation could have led to that answer.');
   if (clash.length > shown.length)
     lines.push(`    and ${clash.length - shown.length} more, which are earlier or have no answer`);
   const would = `it would be answered ${describeResult(answer)}`;
   if (tookNoEffect(calls[blocked]!)) lines.push('  Earlier replies show that it took effect.');
   else if (order.length === 0) lines.push(`  As the first operation, ${would}.`);
-  else if (clash.length > 0) lines.push(`  In one order of the other operations, ${would}.`);
-  else lines.push(`  After this order, ${would}:`, ...orderLines(calls, order, SHOWN));
+  else lines.push(`  In one order of the other operations, ${would}.`);
   return lines;
-}
-
-function orderLines(calls: readonly Call[], order: readonly number[], shown: number): string[] {
-  const from = Math.max(0, order.length - shown);
-  return [
-    ...(from === 0 ? [] : [`    ${countOf(from, 'operation')} before these`]),
-    ...order.slice(from).map((index, i) => `${String(from + i + 1).padStart(6)}  ${callText(calls[index]!)}`),
-  ];
 }

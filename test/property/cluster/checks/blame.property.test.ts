@@ -17,19 +17,24 @@ const KINDS = {
   'several keys': { types: ['get', 'get', 'put', 'cas'], keys: ['x', 'y'] },
   appends: { types: ['get', 'get', 'append', 'append', 'append', 'put', 'cas'], keys: ['x', 'x', 'x', 'y'] },
   transactions: { types: ['get', 'get', 'put', 'begin', 'write', 'commit'], keys: ['x', 'y'] },
+  'several transactions': {
+    types: ['get', 'get', 'cas', 'begin', 'begin', 'write', 'write', 'write', 'commit', 'commit', 'abort'],
+    keys: ['x'],
+  },
 } as const;
 
 /** Executes operations in order, and then blurs their times. Some time out, and some report a failure. */
 function drawHistory(seed: number, kind: keyof typeof KINDS): ClientHistory {
   const [random, service, { types, keys }] = [createRandom(seed), createService(), KINDS[kind]];
   const value = () => nextItem(random, ['a', 'b', 'c']);
-  const calls = Array.from({ length: nextInteger(random, 3, 7) }, (_, session): Call => {
+  const isSeveral = kind === 'several transactions';
+  const calls = Array.from({ length: nextInteger(random, 3, 7) + (isSeveral ? 2 : 0) }, (_, session): Call => {
     const operation = {
-      type: nextItem<string>(random, types),
+      type: isSeveral && session === 0 ? 'begin' : nextItem<string>(random, types),
       key: nextItem<string>(random, keys),
       value: value(),
       expected: nextItem(random, [null, value()]),
-      transaction: 1,
+      transaction: isSeveral ? nextItem(random, [1, 1, 2, 3]) : 1,
     };
     const fields = {
       get: ['key'],
@@ -37,9 +42,10 @@ function drawHistory(seed: number, kind: keyof typeof KINDS): ClientHistory {
       begin: [],
       write: ['transaction', 'key', 'value'],
       commit: ['transaction'],
+      abort: ['transaction'],
     }[operation.type] ?? ['key', 'value'];
     const call = {
-      client: 'c1',
+      client: isSeveral ? nextItem(random, ['c1', 'c1', 'c1', 'c1', 'c2']) : 'c1',
       operation: Object.fromEntries(['type', ...fields].map((field) => [field, operation[field]])),
     } as Pick<Call, 'client' | 'operation'>;
     const answer = applyToModel(service, call);
@@ -47,11 +53,11 @@ function drawHistory(seed: number, kind: keyof typeof KINDS): ClientHistory {
     const isBlind = chance > 0.6 && answer.type === 'swapped' && !answer.swapped;
     const given: ObservedResult = isBlind ? { type: 'not-swapped' } : answer;
     const result = chance < 0.12 ? null : chance < 0.22 ? ({ type: 'did-not-happen', why: '' } as const) : given;
-    const invoked = session + nextInteger(random, 0, 7);
+    const invoked = session + nextInteger(random, 0, isSeveral ? 3 : 7);
     const returned = result === null ? Infinity : invoked + nextItem(random, [0, 1, 1, 2, 6]);
     return { ...call, session, invoked, returned, result, at: null };
   });
-  return { model: kind === 'transactions' ? 'database' : 'register', calls };
+  return { model: kind.includes('transactions') ? 'database' : 'register', calls };
 }
 
 /** The history after some of its replies, in which the other operations that have begun are pending. */
@@ -98,18 +104,24 @@ it.each(Object.keys(KINDS) as (keyof typeof KINDS)[])(
       if (answer.type !== 'refused') expect(isLinearizableByBruteForce(serial), `seed ${seed}`).toBe(true);
       expect(answer, `seed ${seed}`).not.toEqual(calls[blocked]!.result);
 
-      if (clash.length > 0) {
-        const pending = { ...calls[blocked]!, result: null, returned: Infinity };
-        expect(isLinearizableByBruteForce([...clash, blocked].map(asThen)), `seed ${seed}`).toBe(false);
-        expect(isLinearizableByBruteForce([...clash.map(asThen), pending]), `seed ${seed}`).toBe(true);
-      }
+      // The listed operations have no order, although they have one without the wrong reply.
+      const pending = { ...calls[blocked]!, result: null, returned: Infinity };
+      // Other transactions may have taken any IDs.
+      const strangers = [...calls.keys()]
+        .filter((index) => ![...clash, blocked].includes(index) && calls[index]!.invoked <= calls[blocked]!.returned)
+        .map(asThen)
+        .filter((call) => call.operation.type === 'begin' && call.result?.type !== 'did-not-happen')
+        .map((call) => ({ ...call, client: 'c9', result: null, returned: Infinity }));
+      const rest = [...clash.map(asThen), ...strangers];
+      expect(isLinearizableByBruteForce([...rest, calls[blocked]!]), `seed ${seed}`).toBe(false);
+      expect(isLinearizableByBruteForce([...rest, pending]), `seed ${seed}`).toBe(true);
       const plain = checkHistory(history);
       violations++;
       clashes += Number(clash.length > 0);
       corrected += Number(plain.type === 'violation' && plain.failure.longest[0]!.blocked !== blocked);
     }
     expect(violations).toBeGreaterThan(seeds / 10);
-    expect(clashes).toBeGreaterThan(violations / 10);
+    expect(clashes).toBeGreaterThan(violations / 4);
     expect(corrected).toBeGreaterThan(0);
   },
 );
@@ -125,12 +137,28 @@ it.each([
     'the earliest wrong reply is named, whatever its key',
     'c1 1-2 put x = 1: done; c1 3-4 get x: 1; c1 5-6 get x: 2; c2 7-8 get y: 1',
     2,
-    [],
+    [0],
   ],
+  ['a read is wrong by itself if nothing has been written', 'c1 1-2 get x: nothing; c1 3-4 get x: 1', 1, []],
   ['a failure is wrong if the write was read before', 'c1 1-9 put x = 1: did not happen; c2 2-3 get x: 1', 0, [1]],
   ['a read is wrong if its write failed before', 'c1 1-2 put x = 1: did not happen; c2 3-4 get x: 1', 1, [0]],
 ])('%s', (_, text, blocked, clash) => {
   expect(failureOf(historyFromNotation(text, 'register'))).toMatchObject({ longest: [{ blocked }], clash });
+});
+
+const FIRST = 'c1 1-2 begin: #1; c1 3-4 write y = 1 in #1: done; c1 5-6 commit #1: done';
+const SECOND = `${FIRST}; c2 7-8 begin: #2; c2 9-10 write x = 1 in #2: done; c2 11-12 write y = 2 in #2: done`;
+
+it.each([
+  ['a read that misses a commit', `${SECOND}; c2 13-14 commit #2: done; c3 15-16 get x: nothing`, [3, 4, 6]],
+  ['a read of a write that is not committed', `${SECOND}; c3 15-16 get x: 1`, [3, 4]],
+  ['a read of a write that was aborted', `${SECOND}; c2 13-14 abort #2: done; c3 15-16 get x: 1`, [3, 4, 6]],
+  ['a commit after an abort', `${SECOND}; c2 13-14 abort #2: done; c2 15-16 commit #2: done`, [3, 6]],
+  ['an ID that is given twice', `${SECOND}; c3 15-16 begin: #2`, [3]],
+  ['an ID that skips one', `${SECOND}; c3 15-16 begin: #4`, [0, 3]],
+])('%s clashes with the steps of the transactions concerned', (_, text, clash) => {
+  const history = historyFromNotation(text);
+  expect(failureOf(history)).toMatchObject({ longest: [{ blocked: history.calls.length - 1 }], clash });
 });
 
 it('a correct read of appends is not blamed for a stale one after it', () => {
@@ -143,23 +171,28 @@ it('a correct read of appends is not blamed for a stale one after it', () => {
 
 it('an operation is not said to fit nowhere if the search for the first wrong reply gave up', () => {
   const history = historyFromNotation('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1', 'register');
-  const [partial] = failureOf(history, { statesMax: 1 })!.longest;
-  expect(failureText(history.calls, partial!)).toContain('is where the search got stuck');
+  const { longest, clash } = failureOf(history, { statesMax: 1 })!;
+  expect(failureText(history.calls, longest[0]!)).toContain('is where the search got stuck');
+  expect(new Set([...clash!, longest[0]!.blocked])).toEqual(new Set([0, 1, 2]));
 });
 
-it('one stale read among 10,000 operations is named with the few that it clashes with', SLOW, () => {
-  const { calls, model } = simulatedHistory(1, {
-    operations: 10_000,
-    clients: 10,
-    keys: 4,
-    unanswered: 0.001,
-    transactions: 0,
-  });
-  const reads = [...calls.keys()].filter((index) => calls[index]!.result?.type === 'value');
-  const stale = reads.at(-100)!;
-  const old = reads.find((index) => index > 9000 && calls[index]!.operation.key === calls[stale]!.operation.key)!;
-  const failure = failureOf({ model, calls: calls.with(stale, { ...calls[stale]!, result: calls[old]!.result }) })!;
-  expect(failure.longest[0]!.blocked).toBe(stale);
-  expect(failure.clash!.length).toBeGreaterThan(1);
-  expect(failure.clash!.length).toBeLessThan(9);
-});
+it.each([0, 0.3])(
+  'one stale read among 10,000 operations, with a share %d of transactions, clashes with few',
+  SLOW,
+  (transactions) => {
+    const { calls, model } = simulatedHistory(1, {
+      operations: 10_000,
+      clients: 10,
+      keys: 4,
+      unanswered: 0.001,
+      transactions,
+    });
+    const reads = [...calls.keys()].filter((index) => calls[index]!.result?.type === 'value');
+    const stale = reads.at(-100)!;
+    const old = reads.find((index) => index > 9000 && calls[index]!.operation.key === calls[stale]!.operation.key)!;
+    const failure = failureOf({ model, calls: calls.with(stale, { ...calls[stale]!, result: calls[old]!.result }) })!;
+    expect(failure.longest[0]!.blocked).toBe(stale);
+    expect(failure.clash!.length).toBeGreaterThan(1);
+    expect(failure.clash!.length).toBeLessThan(9);
+  },
+);
