@@ -135,17 +135,47 @@ describe('a duel', SLOW, () => {
     expect(text.split('\n').length).toBeLessThan(32);
   });
 
-  it('with a short backoff is never stopped', () => {
-    expect(fuzzed([BACKOFF_AT_NACK], { runs: 15 }).finding).toBeUndefined();
+  it('without labels is stopped and named by its messages', () => {
+    const { check, text } = fuzzed([RETRY_AT_NACK, ...UNLABELLED]).finding!.violation;
+    expect(check).toBe('Liveness');
+    expect(text).toMatch(/^n\d sent my_prepare again at each my_nack, and nothing was decided: wait before you retry/);
+    expect(text.split('\n').length).toBeLessThan(32);
   });
 
-  it('that floods the network fails a scenario', () => {
+  const labelling = Object.entries({ with: [], without: UNLABELLED });
+
+  it.each(labelling)('with a short backoff is never stopped, %s labels', (_, edits) => {
+    expect(fuzzed([BACKOFF_AT_NACK, ...edits], { runs: 15 }).finding).toBeUndefined();
+  });
+
+  it.each([
+    ['many messages at once', 1000, 1],
+    ['a long exchange', 1, 1000],
+    ['a wide window of long exchanges', 200, 8],
+  ])('is not seen in a correct program that begins with %s', (_, width, length) => {
+    const chatter = `
+      propose(value) {
+        for (let i = 0; i < ${width}; i++) this.broadcast({ type: 'ping', left: ${length} });
+        this.begin(value);
+      }
+      on_ping({ left }, from) { if (this.number === 1) this.send(from, { type: 'pong', left }); }
+      on_pong({ left }) { if (left > 1) this.broadcast({ type: 'ping', left: left - 1 }); }
+      begin(value) {`;
+    const start = startFor(
+      'synod: 1\ntitle: Chatter\nnodes: 5\nuntil: 60 s\ncommands: [{ at: 0, type: propose, node: n2, value: red }]',
+      1,
+    );
+    const edits: Edit[] = [['propose(value) {', chatter], BUSY[1]!, ...UNLABELLED];
+    expect(playProgram(start, decreePrograms(edits).fresh).exitCode).toBe(0);
+  });
+
+  it.each(labelling)('that floods the network fails a scenario, %s labels', (_, edits) => {
     const proposals = [1, 2, 3].map((node) => `{ at: 0, type: propose, node: n${node}, value: v${node} }`);
     const start = startFor(
       `synod: 1\ntitle: Duel\nnodes: 5\nnetwork: { latency: 1 s }\nuntil: 15 s\ncommands: [${proposals.join()}]`,
       1,
     );
-    const { exitCode, program } = playProgram(start, decreePrograms([RETRY_AT_NACK]).fresh);
+    const { exitCode, program } = playProgram(start, decreePrograms([RETRY_AT_NACK, ...edits]).fresh);
     expect([exitCode, program!.text]).toEqual([7, expect.stringContaining('wait before you retry')]);
   });
 });
