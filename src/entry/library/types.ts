@@ -136,7 +136,7 @@ export interface HistoryOptions extends Cancellable, Strictness {
 export interface TestOptions extends ProgramOptions, Strictness {
   /** Real time for the whole test; by default 60, and no limit with `runs`. */
   readonly seconds?: number;
-  /** The number of rounds, for the same verdict on any machine. Only for a lock-step program. */
+  /** The number of rounds, for the same verdict on any machine. A wall-clock program gets the same faults. */
   readonly runs?: number;
   readonly nodes?: number;
   /** For a program that proposes by itself: committing a value then counts as serving. */
@@ -502,7 +502,7 @@ export interface HistoryResult {
       /** A limit was reached before the first wrong reply was found, so `blocked` may be right. */
       readonly isGuess?: true;
     }[];
-    /** The few operations that this reply contradicts; empty if none can be singled out. */
+    /** The few operations that this reply contradicts; empty if it is wrong by itself. */
     readonly clash?: readonly number[];
   } | null;
   readonly limit?: {

@@ -84,7 +84,7 @@ test("a pause takes none of a test's time", async () => {
   const { workers, controller, options } = setUp();
   const plan = new TestPlan({ type: 'test', ...target, mode: 'lock-step', seconds: 60 }, () => 0);
   const postpone = vi.spyOn(plan, 'postpone');
-  const rounds: { deadline: number; stageEnd: number }[] = [];
+  const rounds: { deadline: number; faultEnd: number }[] = [];
   // The puppet echoes the round that it is sent.
   vi.spyOn(plan, 'take').mockReturnValue([]);
   vi.spyOn(plan, 'end').mockImplementation((round, echo) => {
@@ -96,7 +96,7 @@ test("a pause takes none of a test's time", async () => {
   await runJob(plan, { ...options, worker: testEntry('puppet-job') });
   const [lost] = postpone.mock.lastCall!;
   expect(lost).toBeGreaterThan(0);
-  for (const time of ['deadline', 'stageEnd'] as const) expect(rounds[1]![time]).toBeCloseTo(rounds[0]![time] + lost);
+  for (const time of ['deadline', 'faultEnd'] as const) expect(rounds[1]![time]).toBeCloseTo(rounds[0]![time] + lost);
 });
 
 const puppet = (piece: string, { options }: ReturnType<typeof setUp>) =>

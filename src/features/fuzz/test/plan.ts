@@ -10,8 +10,13 @@ import type { LabProgress } from '../job.ts';
 
 /** The share of the time in which rounds start. The rest lets the last round heal. */
 const STARTING_SHARE = { 'lock-step': 0.95, 'wall-clock': 0.8 };
-/** A stage without a passed round may start this many rounds although its time is up. */
-const ATTEMPTS = 4;
+/** A stage that lacks the rounds for a pass may start this many more than it needs, although its time is up. */
+const SPARE_ROUNDS = 3;
+/** A wall-clock test may take this many times its seconds for the rounds that a pass needs, which cannot be hurried. */
+const OVERTIME = 2;
+
+const isOwing = ({ passed, started, needed }: StageTally): boolean =>
+  passed < needed && started < needed + SPARE_ROUNDS;
 
 export class TestPlan {
   private readonly request: TestRequest;
@@ -38,11 +43,10 @@ export class TestPlan {
 
   next(): TestRound | null {
     const { request, stages, timing } = this;
-    const deadline = this.begun + request.seconds * 1000;
     const isLockStep = request.mode === 'lock-step';
     // A wall-clock program gets one cluster at a time: several would slow each other down and cause timeouts.
-    if (this.failing !== null || this.now() >= deadline || (this.running.size > 0 && !(isLockStep && timing)))
-      return null;
+    if (this.failing !== null || (this.running.size > 0 && !(isLockStep && timing))) return null;
+    if (this.now() >= this.deadlineOf(stages.slice(this.index).some(isOwing))) return null;
     while (this.index < stages.length && !this.wantsRound(this.index)) {
       if (stages[this.index]!.passed === 0 && stages[this.index]!.running > 0) return null;
       this.index++;
@@ -68,8 +72,9 @@ export class TestPlan {
       number: stage.started++,
       faults: programFaults.filter((fault) => allowed.includes(fault)),
       timing,
-      stageEnd: this.endOf(this.index),
-      deadline,
+      // Each round that a pass still needs gets its share of the stage's time.
+      faultEnd: this.now() + (this.endOf(this.index) - this.now()) / Math.max(1, stage.needed - stage.passed),
+      deadline: this.deadlineOf(stage.passed < stage.needed),
     };
     stage.running++;
     this.running.set(round, stage);
@@ -97,8 +102,8 @@ export class TestPlan {
   }
 
   restart(round: TestRound): TestRound {
-    const deadline = this.begun + this.request.seconds * 1000;
-    return { ...round, deadline, stageEnd: round.stageEnd + deadline - round.deadline };
+    const deadline = Math.max(round.deadline, this.deadlineOf(false));
+    return { ...round, deadline, faultEnd: round.faultEnd + deadline - round.deadline };
   }
 
   /** Time that a failure of the computer took does not count against the program. */
@@ -121,14 +126,22 @@ export class TestPlan {
   }
 
   private wantsRound(index: number): boolean {
-    const { name, passed, started, running, phaseRounds } = this.stages[index]!;
+    const { name, started, running, phaseRounds } = this.stages[index]!;
     if (name === TRACES) return started === 0;
-    const { runs } = this.request;
+    const { runs, mode } = this.request;
     const begun = this.stages.reduce((sum, stage) => sum + (stage.name === TRACES ? 0 : stage.started), 0);
     if (begun >= (runs ?? Infinity)) return false;
     const isBrief = this.tally.aimsAtPhases && index < this.stages.length - 1 && phaseRounds !== undefined;
-    const hasShareLeft = runs === undefined ? this.now() < this.endOf(index) : begun < runs * this.shareOf(index);
-    return (isBrief ? started < phaseRounds : hasShareLeft) || (passed === 0 && running === 0 && started < ATTEMPTS);
+    const later = mode === 'lock-step' ? 0 : this.stages.slice(index + 1).reduce((sum, { needed }) => sum + needed, 0);
+    const hasShareLeft =
+      runs === undefined ? this.now() < this.endOf(index) : begun < Math.min(runs * this.shareOf(index), runs - later);
+    return (isBrief ? started < phaseRounds : hasShareLeft) || (running === 0 && isOwing(this.stages[index]!));
+  }
+
+  /** @param isNeeded whether a pass needs the round */
+  private deadlineOf(isNeeded: boolean): number {
+    const { seconds, mode } = this.request;
+    return this.begun + seconds * 1000 * (isNeeded && mode === 'wall-clock' ? OVERTIME : 1);
   }
 
   private endOf(index: number): number {

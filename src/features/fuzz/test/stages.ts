@@ -22,6 +22,8 @@ export interface TestStage {
   readonly weight: number;
   /** Replaces `weight` for a wall-clock program. */
   readonly wallClockWeight?: number;
+  /** The rounds that a wall-clock program must pass. @default one for each fault, and at least one */
+  readonly wallClockRounds?: number;
   /**
    * Faults that are aimed at the phases of ballots need few rounds, and work best together. The stage then ends after
    * this many, unless it is the last.
@@ -60,7 +62,8 @@ export const testStages: readonly TestStage[] = [
     wallClockWeight: 7,
     phaseRounds: 2,
   },
-  { name: RESTARTS, faults: ['crash'], commands: ['crash'], weight: 16, wallClockWeight: 10 },
+  // One round crashes all servers, and the next the busiest.
+  { name: RESTARTS, faults: ['crash'], commands: ['crash'], weight: 16, wallClockWeight: 10, wallClockRounds: 2 },
   {
     name: 'clocks and disks',
     faults: ['clock', 'freeze', 'slow-disk', 'lying-disk', 'erased-disk'],

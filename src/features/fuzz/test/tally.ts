@@ -50,6 +50,8 @@ const clientlessTexts: typeof verdictTexts = {
 export interface StageTally extends TestStage {
   /** Why the stage is skipped; empty if it is not. */
   readonly skipped: string;
+  /** The rounds that it must pass. */
+  readonly needed: number;
   started: number;
   running: number;
   passed: number;
@@ -91,7 +93,11 @@ export class TestTally {
       if (isOff && !usualFaults.some((fault) => stage.faults.includes(fault))) return [];
       const isMoot = stage.name === PARTITIONS && request.nodes === 1;
       const skipped = isOff ? 'its faults are turned off' : isMoot ? 'there is only one server' : '';
-      return [{ ...stage, faults, skipped, started: 0, running: 0, passed: 0, invoked: 0, answered: 0, doubt: '' }];
+      // A lock-step round mixes the faults, and a lab has its own evidence for each part.
+      const isSingle = request.mode === 'lock-step' || this.lab !== null;
+      const needed = skipped ? 0 : isSingle ? 1 : (stage.wallClockRounds ?? Math.max(1, faults.length));
+      const counts = { started: 0, running: 0, passed: 0, invoked: 0, answered: 0 };
+      return [{ ...stage, faults, skipped, needed, ...counts, doubt: '' }];
     });
   }
 
@@ -138,7 +144,8 @@ export class TestTally {
   /** A test that time has cut short must not pass where a faster machine would have found the failure. */
   private get roundsNeeded(): number {
     const { mode, runs } = this.request;
-    if (mode === 'wall-clock') return 0;
+    const ofStages = this.stages.reduce((sum, { needed }) => sum + needed, 0);
+    if (mode === 'wall-clock') return Math.max(ofStages, runs ?? 0);
     return Math.max(ROUNDS_NEEDED.least, runs ?? (this.aimsAtPhases ? ROUNDS_NEEDED.contests : 0));
   }
 
@@ -160,7 +167,7 @@ export class TestTally {
   }
 
   private lineOf(stage: StageTally, current: StageTally | null): StageReport {
-    const { name, skipped, started, running, passed: rounds, invoked, answered, doubt } = stage;
+    const { name, skipped, needed, started, running, passed: rounds, invoked, answered, doubt } = stage;
     const { failure, stages } = this;
     const line = (state: StageReport['state'], text = '') => ({
       name,
@@ -188,7 +195,9 @@ export class TestTally {
     if (current !== null && (running > 0 || stages.indexOf(stage) >= stages.indexOf(current)))
       return started > 0 ? line('running', name === TRACES ? '' : counts) : line('waiting');
     if (started === 0) return line('not run');
-    return rounds > 0 && !doubt ? line('passed', counts) : line('undecided', doubt || 'no round reached a verdict');
+    if (rounds >= needed && !doubt) return line('passed', counts);
+    const tooFew = rounds > 0 ? `${plural(rounds, 'round')}, but a pass needs ${needed}` : 'no round reached a verdict';
+    return line('undecided', doubt || tooFew);
   }
 
   private healingLine(stages: readonly StageReport[], isRunning: boolean): StageReport {
@@ -227,7 +236,7 @@ export class TestTally {
   private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
     const texts = this.isStore ? verdictTexts : clientlessTexts;
     if (verdict === 'incomplete' && !isCancelled)
-      return stages.every(isFine)
+      return stages.every(isFine) || (this.request.runs ?? Infinity) < this.roundsNeeded
         ? `Incomplete: no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}.`
         : `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? `Allow more ${this.lacking}.`}`;
     if (verdict === 'passed' && this.missingLabels) return `${texts.passed}\n${this.missingLabels}`;

@@ -35,8 +35,8 @@ export interface TestRound {
   readonly faults: readonly ProgramFault[];
   /** Null in the first round, which measures it. */
   readonly timing: MeasuredTiming | null;
-  /** The planned end of the stage, and the end of the test, by the `TestClock`. */
-  readonly stageEnd: number;
+  /** The time by which a wall-clock round's fault should end, and the end of the test, by the `TestClock`. */
+  readonly faultEnd: number;
   readonly deadline: number;
 }
 

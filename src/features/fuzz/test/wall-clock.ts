@@ -113,7 +113,7 @@ export class WallClockTester {
 
   private *striking(
     run: RealTimeRun,
-    { faults, number, seed, stageEnd, deadline }: TestRound,
+    { faults, number, seed, faultEnd, deadline }: TestRound,
   ): Generator<JobUpdate, void> {
     const { cluster } = run;
     const { nodes } = cluster.scheduler.header;
@@ -129,8 +129,8 @@ export class WallClockTester {
     const [least, most] = DURATION.waits;
     const usual = DURATION.extra + this.firstWait * (least + (most - least) * nextFloat(random));
     const sampled = number % 4 === 2 ? Math.max(usual, DURATION.long) : usual;
-    // Loss leaves time for the other faults of its stage.
-    const left = ((stageEnd - this.clock.now()) * 1000) / (fault === 'loss' ? 3 : 1);
+    // The cluster takes longer to recover from loss.
+    const left = ((faultEnd - this.clock.now()) * 1000) / (fault === 'loss' ? 1.5 : 1);
     // Even in a stage that is late, a fault lasts long enough for the program to notice it.
     const duration = crashed === nodes ? 0 : Math.max(this.firstWait, Math.min(sampled, left));
     for (const command of commands) cluster.command(command);

@@ -27,7 +27,7 @@ export const testDefinition = defineCommand(
       ),
       runs: option(
         count(1, RUNS_MAX),
-        `number of rounds, for the same verdict on any machine; a pass needs ${ROUNDS_NEEDED.least}`,
+        `number of rounds, for the same verdict on any machine; in lock-step a pass needs ${ROUNDS_NEEDED.least}`,
       ),
       ...faultOptions,
       nodes: { ...clusterOptions.nodes, help: 'number of servers; by default 3, and in lock-step from 3 to 5' },

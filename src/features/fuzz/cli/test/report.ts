@@ -30,7 +30,7 @@ export class TestPrinter implements TestListener {
 
   begin(mode: ProgramMode): void {
     const { program, seconds, runs, json } = this.#options;
-    const length = runs === null ? `up to ${seconds} s` : plural(runs, 'round');
+    const length = runs === null ? `${mode === 'lock-step' ? 'up to' : 'about'} ${seconds} s` : plural(runs, 'round');
     this.#mode = mode;
     if (!json) write(`Testing ${program.command} (${mode})${program.transport ? ' over TCP' : ''} for ${length}\n`);
   }

@@ -71,10 +71,6 @@ export async function runTest(
         const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
         if (unfit)
           throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);
-        if (mode === 'wall-clock' && runs !== null)
-          throw new UsageError(
-            '--runs needs a lock-step program. This one uses its own clock, so no run repeats: use --seconds',
-          );
         listener.begin?.(mode);
         const request = {
           type: 'test',

@@ -156,7 +156,7 @@ describe('recovery', () => {
       number: 3,
       faults: usualFaults,
       timing,
-      stageEnd: 1,
+      faultEnd: 1,
       deadline: 1,
     } as const;
     const clock = { now: () => (time > 13_000 ? Infinity : 0), sleep() {} };

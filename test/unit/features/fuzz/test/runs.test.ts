@@ -1,5 +1,5 @@
 /** The verdict of a test does not depend on the speed of the machine or of its threads. The rounds' results are given. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readArguments } from '#entry/cli/arguments.ts';
 import { usualFaults } from '#features/fuzz/program/target.ts';
 import type { MeasuredTiming } from '#features/fuzz/program/timing.ts';
@@ -31,7 +31,11 @@ function played(changes: Partial<TestRequest>, roundMs: number, threads = 1, fai
     if (check) plan.take(round, { type: 'finding', finding: { violation: { check } } as Finding });
     plan.end(round, check ? { state: 'failed' } : resultOf(round));
   }
-  return { ...plan.result().progress.test!, seeds: all.map(({ seed }) => seed) };
+  return {
+    ...plan.result().progress.test!,
+    seeds: all.map(({ seed }) => seed),
+    faults: all.map(({ faults }) => faults.join()),
+  };
 }
 
 it('a number of runs gives the same rounds on a fast and a slow machine, after the traces', () => {
@@ -59,6 +63,35 @@ it.each<[Partial<TestRequest>, number, string]>([
 
 it('enough rounds pass without a number of runs', () => {
   expect(played({}, 1000).verdict).toBe('passed');
+});
+
+describe('a wall-clock test', () => {
+  const WALL: Partial<TestRequest> = {
+    mode: 'wall-clock',
+    program: { command: './node', firstName: 1, faults: usualFaults },
+  };
+  const LEAST = ['', 'partition', 'cut', 'loss', 'latency', 'crash', 'crash'];
+
+  it.each([7, 8, 30])('plays the same %i rounds on a fast and a slow machine', (runs) => {
+    const counted = { ...WALL, runs, seconds: 86_400 };
+    const [fast, slow] = [played(counted, 1, 4), played(counted, 100_000)];
+    expect([fast.verdict, fast.seeds.length, new Set(fast.faults)]).toEqual(['passed', runs, new Set(LEAST)]);
+    expect(slow).toEqual(fast);
+  });
+
+  it.each<[Partial<TestRequest>, number, string]>([
+    [{ runs: 6 }, 1, 'in 6 rounds, but a pass needs 7. Allow more runs.'],
+    [{ runs: 20 }, 5000, 'Allow more seconds.'],
+    [{}, 21_000, 'Allow more seconds.'],
+  ])('is incomplete with too few rounds: %j at %i ms each', (changes, roundMs, text) => {
+    const report = played({ ...WALL, ...changes }, roundMs);
+    expect(report).toMatchObject({ verdict: 'incomplete', text: expect.stringContaining(text) });
+  });
+
+  it('runs over only for the rounds that a pass needs', () => {
+    expect(played(WALL, 15_000)).toMatchObject({ verdict: 'passed', faults: LEAST });
+    expect(played(WALL, 1000).seeds).toHaveLength(48);
+  });
 });
 
 it.each([

@@ -26,7 +26,7 @@ const round: TestRound = {
   number: 0,
   faults: [],
   timing: null,
-  stageEnd: 0,
+  faultEnd: 0,
   deadline: Infinity,
 };
 const good = proxyTo('lin-kv');
