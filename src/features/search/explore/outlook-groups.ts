@@ -17,6 +17,8 @@ type GivesUp = 'nobody' | 'all' | number;
 
 /** The maximum number of timer firings used to make a server that gets no replies start an election. */
 const FIRINGS_MAX = 64;
+/** Ends an attempt whose servers never fall quiet. An election and the catch-up of a long log take far fewer steps. */
+const STEPS_MAX = 3000;
 
 interface GroupAttempt {
   readonly group: readonly number[];
@@ -95,9 +97,12 @@ export class GroupSearch {
       !(group.includes(asks) && this.#runUntilQuiet(group) && this.#do(asks, locals.label(request)))
     )
       return;
+    // A server that cannot act on a request, such as a leader whose window is full, would ask for it for ever.
+    const given = new Set<string>();
     while (this.#runUntilQuiet(group)) {
       const [asked] = group.flatMap((place) => this.#own(place, 'request').map((label) => [place, label] as const));
-      if (asked === undefined || !this.#do(...asked)) return;
+      if (asked === undefined || given.has(asked.join()) || !this.#do(...asked)) return;
+      given.add(asked.join());
     }
   }
 
@@ -173,7 +178,8 @@ export class GroupSearch {
   /** Applies an input to a server. Returns false if the step exceeds the search's bounds or decides a value. */
   #do(place: number, label: number): boolean {
     const before = this.#at[place]!;
-    const reaction = this.#found === null ? this.#locals.react(before, label) : null;
+    const isOver = this.#found !== null || this.#steps.length >= STEPS_MAX;
+    const reaction = isOver ? null : this.#locals.react(before, label);
     if (reaction === null) return false;
     this.#steps.push({ place, label, crash: null });
     this.#at[place] = reaction.target;

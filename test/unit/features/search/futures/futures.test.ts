@@ -4,6 +4,7 @@ import type { RunPrefix } from '#features/search/job.ts';
 import { jobOf } from '#features/fuzz/plan.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
+import type { ServerState } from '#protocols/multipaxos/machine/state.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { answerAt } from '#test/support/futures.ts';
 import { count, runJobInline } from '#test/support/jobs.ts';
@@ -111,4 +112,16 @@ it('the adversary plays on when a scripted crash leaves a broken connection', ()
   const from = { ...cluster.run(), end: { at: cluster.now, seq: cluster.scheduler.log.seq } };
   const { result } = runJobInline(jobOf({ type: 'adversary', protocol: 'zab', from, slot: 9, steps: 1 }));
   expect(result.progress.done).toBe(1);
+});
+
+it('the adversary comes to an end when the leader’s window is full', () => {
+  const { header } = defaultRun({ protocol: 'multipaxos', nodes: 3 }, 1);
+  const cluster = new InlineCluster({ ...header, config: { ...(header.config as object), window: 1 } });
+  cluster.runUntil(20 * SECOND);
+  const { scheduler } = cluster;
+  const isFull = (node: number) => (cluster.runnerOf(node)!.state as ServerState).term?.next === scheduler.slotNext + 1;
+  while (!scheduler.servers.some(isFull)) cluster.step();
+  const from = { ...cluster.run(), end: { at: cluster.now, seq: scheduler.log.seq }, settled: true };
+  const request = { type: 'adversary', protocol: 'multipaxos', from, slot: scheduler.slotNext + 1, steps: 1 } as const;
+  expect(runJobInline(jobOf(request)).result).toMatchObject({ progress: { done: 1 }, complete: false });
 });
