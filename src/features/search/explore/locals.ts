@@ -75,7 +75,8 @@ export class Locals {
   #dones = 0;
   readonly #coreOf: number[] = [];
   readonly #saidNames = new StringInterner();
-  readonly #saidSets: Int32Array[] = [];
+  /** Labels in ascending order. */
+  readonly #saidSets: (readonly number[])[] = [];
   readonly #toldNames = new StringInterner();
   /** `#bits` maps a label to its bit in its receiver's bitset; `#messages` is the inverse, per receiver. */
   readonly #bits: number[] = [];
@@ -311,7 +312,7 @@ export class Locals {
   }
 
   #sayings(said: number): ObservedOutput[] {
-    return [...this.#saidSets[said]!].map((label) => this.labels[label] as ObservedOutput);
+    return this.#saidSets[said]!.map((label) => this.labels[label] as ObservedOutput);
   }
 
   #add(core: number, said: number): number {
@@ -349,8 +350,14 @@ export class Locals {
     return number;
   }
 
-  #addSaid(said: readonly number[]): number {
-    const set = Int32Array.from(new Set(said)).sort();
+  /** @param known labels in ascending order, to which those of `said` are added */
+  #addSaid(said: readonly number[], known: readonly number[] = []): number {
+    const set = known.slice();
+    // A step outputs only a few labels, so inserting them is faster than sorting.
+    for (const label of said) {
+      const at = set.findLastIndex((other) => other <= label);
+      if (at < 0 || set[at] !== label) set.splice(at + 1, 0, label);
+    }
     const number = this.#saidNames.number(set.join());
     if (number < this.#saidSets.length) return number;
     this.#saidSets.push(set);
@@ -359,9 +366,10 @@ export class Locals {
   }
 
   #union(a: number, b: number): number {
+    if (this.#saidSets[b]!.length === 0) return a;
     const known = this.#unions.get(a, b, UNKNOWN);
     if (known !== UNKNOWN) return known;
-    const union = this.#addSaid([...this.#saidSets[a]!, ...this.#saidSets[b]!]);
+    const union = this.#addSaid(this.#saidSets[b]!, this.#saidSets[a]);
     this.#unions.set(a, b, union);
     return union;
   }

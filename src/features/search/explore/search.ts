@@ -64,12 +64,15 @@ export class DatagramSearch {
   readonly #options: ExploreSearchOptions;
   readonly #symmetry: Symmetry | null;
   readonly #visited: Visited;
+  /** The combinations of evidence that have been checked. The checks read nothing else, and many states share one. */
+  readonly #checked: Visited;
   /** For each state, a bitset of its sleeping nodes. */
   readonly #sleep: Uint8Array[] = [];
   /** States to expand again, and their woken nodes. */
   readonly #again: { readonly state: number; readonly nodes: number }[] = [];
   readonly #current: Int32Array;
   readonly #next: Int32Array;
+  readonly #evidence: Int32Array;
   readonly #tellings: unknown[];
   readonly #all: number;
   #expanded = 0;
@@ -97,6 +100,8 @@ export class DatagramSearch {
     this.locals = locals;
     this.initial = Int32Array.from(start ?? model.nodes.map((node) => locals.initial(node)));
     this.#visited = new Visited(count);
+    this.#checked = new Visited(count);
+    this.#evidence = new Int32Array(count);
     this.#current = new Int32Array(count);
     this.#next = new Int32Array(count);
     this.#tellings = new Array<unknown>(count);
@@ -117,7 +122,7 @@ export class DatagramSearch {
       generated: this.#generated,
       depth: this.#depth,
       frontier: size - this.#expanded,
-      bytes: bytes + this.#sleep.length * SLEEP_PAGE + this.locals.bytes,
+      bytes: bytes + this.#checked.bytes + this.#sleep.length * SLEEP_PAGE + this.locals.bytes,
       locals: this.locals.size,
     };
   }
@@ -191,15 +196,12 @@ export class DatagramSearch {
   readonly #visit: TransitionVisitor = (place, label, crash, target, broken) => {
     if (this.#stopped) return;
     this.#generated++;
-    const next = this.#next;
-    next.set(this.#current);
-    next[place] = target;
     if (broken !== null) {
       this.#found = { broken, from: this.#from, step: { place, label, crash } };
       return;
     }
     const nodes = this.#options.reduction ? this.#stillAsleep(place, this.#current[place]!, target) : 0;
-    const newEvidence = this.locals.evidence[target] !== this.locals.evidence[this.#current[place]!];
+    const next = this.#successor(place, target);
     const asleep = this.#symmetry?.canonicalize(next, nodes) ?? nodes;
     const size = this.#visited.size;
     const state = this.#visited.number(next, this.#from);
@@ -208,14 +210,30 @@ export class DatagramSearch {
       return;
     }
     this.#setSleep(state, asleep);
-    if (newEvidence) {
-      next.set(this.#current);
-      next[place] = target;
-      const wrong = this.#checkState(next);
+    if (this.#hasNewEvidence(place, target)) {
+      const wrong = this.#checkState(this.#successor(place, target));
       if (wrong !== null) this.#found = { broken: wrong, from: this.#from, step: { place, label, crash } };
     }
     this.#limited = this.#visited.size >= this.#options.statesMax;
   };
+
+  /** Returns the current state with one node's local state replaced, in a buffer that the next call reuses. */
+  #successor(place: number, target: number): Int32Array {
+    const next = this.#next;
+    // For a few words, a loop is several times faster than `set`.
+    for (let at = 0; at < next.length; at++) next[at] = this.#current[at]!;
+    next[place] = target;
+    return next;
+  }
+
+  /** Whether the successor's evidence has not been checked yet. It counts as checked afterwards. */
+  #hasNewEvidence(place: number, target: number): boolean {
+    const { evidence } = this.locals;
+    const current = this.#current;
+    if (evidence[target] === evidence[current[place]!]) return false;
+    for (let at = 0; at < current.length; at++) this.#evidence[at] = evidence[at === place ? target : current[at]!]!;
+    return this.#checked.add(this.#evidence, -1);
+  }
 
   #stillAsleep(place: number, before: number, after: number): number {
     const asleep = (this.#asleep | this.#done) & ~(1 << place);
@@ -225,7 +243,8 @@ export class DatagramSearch {
     let still = 0;
     for (let node = 0; node < count; node++) {
       if (((asleep >> node) & 1) === 0) continue;
-      const [a, b] = [(said[before]! * count + node) * width, (said[after]! * count + node) * width];
+      const a = (said[before]! * count + node) * width;
+      const b = (said[after]! * count + node) * width;
       let same = true;
       for (let word = 0; word < width && same; word++) same = open.words[a + word] === open.words[b + word];
       if (same) still |= 1 << node;

@@ -25,6 +25,8 @@ export class Symmetry {
   readonly #locals: Locals;
   /** The permutations of nodes and values that are in use, without the identity. */
   readonly #permutations: readonly Permutation[];
+  /** Buffers for `canonicalize`, which runs for every transition and so must not allocate. */
+  readonly #original: Int32Array;
   readonly #candidate: Int32Array;
   /** Whether all symmetries are in use. False if some would change the initial state, or there are too many. */
   readonly whole: boolean;
@@ -32,6 +34,7 @@ export class Symmetry {
   /** @param initial only renamings that preserve this state are used */
   constructor(locals: Locals, initial: Int32Array) {
     this.#locals = locals;
+    this.#original = new Int32Array(initial.length);
     this.#candidate = new Int32Array(initial.length);
     const turns = renamingsOf(locals.model).map((renaming) => permutationOf(locals.model, renaming));
     this.#permutations = turns.length < GROUP_MAX ? turns.filter((turn) => this.#keeps(turn, initial)) : [];
@@ -45,11 +48,11 @@ export class Symmetry {
   /** Replaces the state with its canonical representative, and returns the bitset `nodes` permuted to match. */
   canonicalize(state: Int32Array, nodes: number): number {
     let moved = nodes;
-    const original = this.#permutations.length > 0 ? Int32Array.from(state) : state;
+    copy(state, this.#original);
     for (const turn of this.#permutations) {
-      this.#apply(turn, original, this.#candidate);
+      this.#apply(turn, this.#original, this.#candidate);
       if (!before(this.#candidate, state)) continue;
-      state.set(this.#candidate);
+      copy(this.#candidate, state);
       moved = movedBits(turn, nodes);
     }
     return moved;
@@ -79,6 +82,11 @@ export class Symmetry {
     if (known !== UNKNOWN) return known;
     return (page[local & (PAGE - 1)] = this.#locals.renamed(local, turn.renaming));
   }
+}
+
+/** For a few words, a loop is several times faster than `set`. */
+function copy(state: Int32Array, into: Int32Array): void {
+  for (let at = 0; at < state.length; at++) into[at] = state[at]!;
 }
 
 function before(a: Int32Array, b: Int32Array): boolean {

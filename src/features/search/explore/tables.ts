@@ -72,7 +72,7 @@ export class PairMap {
     for (let at = 0; at < old.length; at += 3) {
       if (old[at] === -1) continue;
       const to = this.#find(table, old[at]!, old[at + 1]!);
-      table.set(old.subarray(at, at + 3), to);
+      for (let word = 0; word < 3; word++) table[to + word] = old[at + word]!;
     }
     this.#table = table;
   }

@@ -14,7 +14,10 @@ export class Visited {
   readonly #blocks: Int32Array[] = [];
   /** Each state's predecessor; −1 for an initial state. */
   readonly #parents: Int32Array[] = [];
-  /** Each slot holds a state's index plus one, or 0 if it is free. */
+  /**
+   * A free slot is 0. Otherwise, the low bits hold a state's index plus one, and the bits beyond the table's size come
+   * from the state's hash. They rule out most other states without a look at their words, which would miss the cache.
+   */
   #table = new Int32Array(1 << TABLE_BITS_MIN);
   #size = 0;
 
@@ -38,16 +41,17 @@ export class Visited {
 
   /** This method returns the state's index, and adds the state if it is new. */
   number(state: PackedState, parent: number): number {
-    const words = this.#words;
     const table = this.#table;
     const last = table.length - 1;
-    let slot = hash(state, words) & last;
+    const hashed = hash(state, this.#words);
+    const tag = hashed & ~last;
+    let slot = hashed & last;
     for (let entry = table[slot]!; entry !== 0; entry = table[slot]!) {
-      if (this.#equals(entry - 1, state)) return entry - 1;
+      if ((entry & ~last) === tag && this.#equals((entry & last) - 1, state)) return (entry & last) - 1;
       slot = (slot + 1) & last;
     }
     const index = this.#size++;
-    table[slot] = index + 1;
+    table[slot] = tag | (index + 1);
     this.#put(index, state, parent);
     if (this.#size > table.length * FILL_MAX) this.#grow();
     return index;
@@ -87,9 +91,10 @@ export class Visited {
     const state = new Int32Array(this.#words);
     for (let index = 0; index < this.#size; index++) {
       this.read(index, state);
-      let slot = hash(state, this.#words) & last;
+      const hashed = hash(state, this.#words);
+      let slot = hashed & last;
       while (table[slot] !== 0) slot = (slot + 1) & last;
-      table[slot] = index + 1;
+      table[slot] = (hashed & ~last) | (index + 1);
     }
     this.#table = table;
   }

@@ -28,24 +28,43 @@ const NOTHING: FieldClasses = { nodes: new Set(), values: new Set(), unordered: 
 /** Serialises a state to canonical text, leaving out irrelevant fields and sorting unordered lists. */
 export function canonical(data: unknown, words: FieldClasses, name = ''): string {
   if (data === undefined) return '';
+  // Most leaves are integers, for which `JSON.stringify` is slow.
+  if (Number.isInteger(data)) return `${data as number}`;
   if (typeof data !== 'object' || data === null) return JSON.stringify(data);
   if (Array.isArray(data)) return listText(data, words, name);
-  const entries = data instanceof Map ? [...(data as Map<string | number, unknown>)] : Object.entries(data);
-  const parts: string[] = [];
-  for (const [key, value] of entries) {
-    if (data instanceof Map || !words.ignored.has(String(key)))
-      parts.push(`${key}:${canonical(value, words, String(key))}`);
+  if (data instanceof Map) {
+    const parts = Array.from(data, ([key, value]) => `${key}:${canonical(value, words, String(key))}`);
+    return `{${parts.sort().join(',')}}`;
   }
-  return `{${parts.sort().join(',')}}`;
+  let text = '';
+  for (const key of sortedKeys(data)) {
+    if (words.ignored.has(key)) continue;
+    text += `${text === '' ? '' : ','}${key}:${canonical((data as Record<string, unknown>)[key], words, key)}`;
+  }
+  return `{${text}}`;
+}
+
+/** An insertion sort: for the few fields of a state, `sort` spends most of its time on setting up. */
+function sortedKeys(data: object): string[] {
+  const keys = Object.keys(data);
+  for (let next = 1; next < keys.length; next++) {
+    const key = keys[next]!;
+    let at = next;
+    for (; at > 0 && keys[at - 1]! > key; at--) keys[at] = keys[at - 1]!;
+    keys[at] = key;
+  }
+  return keys;
 }
 
 function listText(list: readonly unknown[], words: FieldClasses, name: string): string {
   const parts: string[] = [];
   const sorted = words.unordered.has(name);
-  // Skip empty elements: sparse lists are common (util/paged.ts).
-  for (const [at, value] of list.entries()) {
-    if (value !== undefined)
-      parts.push(sorted ? canonical(value, words, `${name}[]`) : `${at}=${canonical(value, words, `${name}[]`)}`);
+  const inner = `${name}[]`;
+  for (let at = 0; at < list.length; at++) {
+    // Skip empty elements: sparse lists are common (util/paged.ts).
+    if (list[at] === undefined) continue;
+    const text = canonical(list[at], words, inner);
+    parts.push(sorted ? text : `${at}=${text}`);
   }
   return `[${(sorted ? parts.sort() : parts).join(',')}]`;
 }
@@ -64,10 +83,8 @@ function copy(data: unknown, words: FieldClasses, renaming: Renaming, name: stri
     return data.map((value) => copy(value, words, renaming, Array.isArray(value) ? `${name}[]` : name));
   if (data instanceof Map)
     return new Map([...data].map(([key, value]) => [key, copy(value, words, renaming, String(key))]));
-  return Object.fromEntries(
-    Object.entries(data).map(([key, value]) => [
-      key,
-      copy(value, words.ignored.has(key) ? NOTHING : words, renaming, key),
-    ]),
-  );
+  // A spread keeps the object's hidden class, which the protocol's code is compiled for.
+  const fields: Record<string, unknown> = { ...data };
+  for (const key in fields) fields[key] = copy(fields[key], words.ignored.has(key) ? NOTHING : words, renaming, key);
+  return fields;
 }

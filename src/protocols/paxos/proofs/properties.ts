@@ -10,6 +10,12 @@ import { isQuorum, type Phase } from '#protocols/kit/votes/quorum.ts';
 import type { PropertyViolation, Sometimes, CheckFilter } from '#protocols/kit/proofs/model.ts';
 import { type PaxosEvidence, type ValueVote, type NumberedVotes } from './evidence.ts';
 
+/** A vote that a learner has announced as chosen, or, with no learner, that a quorum has cast. */
+interface Decision {
+  readonly vote: ValueVote;
+  readonly learner: NodeId | null;
+}
+
 export class PaxosStateChecker {
   readonly #config: PaxosConfig;
   readonly #acceptors: readonly NodeId[];
@@ -112,18 +118,19 @@ export class PaxosStateChecker {
 
   #agreement(evidence: readonly PaxosEvidence[]): PropertyViolation | null {
     const decided = this.#chosen(evidence);
-    if (decided.length === 0 && evidence.every(({ chosen }) => chosen.length === 0)) return null;
-    const ways = decided.map((vote) => {
-      const voters = this.#voters(evidence, this.#votes.bit(vote)).map((node) => `n${node}`);
-      return { ...vote, how: `is accepted by ${voters.join(', ')}` };
-    });
-    for (const { node, chosen } of evidence)
-      for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
-    const [first] = ways;
-    const other = ways.find(({ value }) => value !== first!.value);
+    const ways = decided.map((vote): Decision => ({ vote, learner: null }));
+    for (const { node, chosen } of evidence) for (const vote of chosen) ways.push({ vote, learner: node });
+    const other = ways.find(({ vote }) => vote.value !== ways[0]!.vote.value);
     if (other === undefined) return null;
-    const text = `${formatVote(first!.ballot, first!.value)} ${first!.how}, but ${formatVote(other.ballot, other.value)} ${other.how}`;
+    const text = `${this.#decisionText(evidence, ways[0]!)}, but ${this.#decisionText(evidence, other)}`;
     return { check: 'Agreement', text: `in instance ${this.#instance}, ${text}` };
+  }
+
+  #decisionText(evidence: readonly PaxosEvidence[], { vote, learner }: Decision): string {
+    const name = formatVote(vote.ballot, vote.value);
+    if (learner !== null) return `${name} is learned by n${learner}`;
+    const voters = this.#voters(evidence, this.#votes.bit(vote)).map((node) => `n${node}`);
+    return `${name} is accepted by ${voters.join(', ')}`;
   }
 
   #oneValuePerBallot(evidence: readonly PaxosEvidence[]): PropertyViolation | null {
@@ -168,14 +175,14 @@ export class PaxosStateChecker {
     for (const { node, chosen } of evidence) {
       for (const { ballot, value, quorum } of chosen) {
         const voters = this.#voters(evidence, this.#votes.bit({ ballot, value }));
-        const learned = this.#learned(node, { ballot, value });
+        const learned = (): string => this.#learned(node, { ballot, value });
         const absent = quorum.find((member) => !voters.includes(member));
         if (absent !== undefined) {
-          return { check: 'ChosenByQuorum', text: `${learned} by the vote of n${absent}, which had not accepted it` };
+          return { check: 'ChosenByQuorum', text: `${learned()} by the vote of n${absent}, which had not accepted it` };
         }
         if (!this.#isQuorum(2, quorum.length > 0 ? quorum : voters)) {
           const by = voters.length > 0 ? `only ${voters.map((voter) => `n${voter}`).join(', ')}` : 'nobody';
-          return { check: 'ChosenByQuorum', text: `${learned}, but ${by} had accepted it, which is no quorum` };
+          return { check: 'ChosenByQuorum', text: `${learned()}, but ${by} had accepted it, which is no quorum` };
         }
       }
     }

@@ -33,7 +33,7 @@ export const exploreCommand = declareCommand(
     options: {
       protocol: option(choice(explorable, matchProtocol), 'protocol to search', PROTOCOL_DEFAULT),
       ...searchOptions,
-      // The default limit needs well under 1 GB of memory, at about 30 bytes per state.
+      // The default limit needs well under 1 GB of memory, at about 50 bytes per state.
       states: option(count(1, 500_000_000), 'give up after N states', 10_000_000),
       nodes: option(count(1, 5), 'number of servers', 3),
       proposers: option(count(1, 5), 'servers that propose or campaign; by default 2'),
