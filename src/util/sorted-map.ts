@@ -34,6 +34,8 @@ export function getSorted<K extends Key, V>(map: SortedMap<K, V>, key: K): V | u
 }
 
 export function withSorted<K extends Key, V>(map: SortedMap<K, V>, key: K, value: V): SortedMap<K, V> {
+  // Many maps never get a second entry, and `toSpliced` is slow.
+  if (map.isLeaf && map.keys.length === 0) return { isLeaf: true, keys: [key], items: [value] };
   const items = split(inserted(map, key, value));
   return items.length === 1 ? items[0]! : { isLeaf: false, keys: items.map(({ keys }) => keys[0]!), items };
 }

@@ -139,6 +139,13 @@ class RunMonitor implements Monitor {
     const seq = this.seq++;
     const treatment = this.treatments[bytes[from]!]!;
     if (treatment === PASS || (!this.reportsAll && this.reported.size >= VIOLATIONS_MAX)) return;
+    if (treatment !== SEND) this.lastStart = -1;
+    if (treatment === STEP || ((treatment === DELIVER || treatment === PACKET) && this.packets.size === 0)) return;
+    this.check(treatment, seq, bytes, from, to);
+  }
+
+  /** Apart from `take`, because the closure would be prepared for ignored events too. */
+  private check(treatment: number, seq: number, bytes: Uint8Array, from: number, to: number): void {
     try {
       withoutNames(() => this.treat(treatment, seq, bytes, from, to));
     } catch (error) {
@@ -148,8 +155,6 @@ class RunMonitor implements Monitor {
 
   private treat(treatment: number, seq: number, bytes: Uint8Array, from: number, to: number): void {
     if (treatment === SEND) return this.send(seq, bytes, from + 1);
-    this.lastStart = -1;
-    if (treatment === STEP || ((treatment === DELIVER || treatment === PACKET) && this.packets.size === 0)) return;
     const reader = this.reader.reset(bytes, from, to);
     if (treatment === NOTE || treatment === PACKET) return this.rareEvent(readEvent(reader, seq, 0));
     const type = eventTypes[reader.byte()]!;

@@ -1,3 +1,4 @@
+import { appended } from '#util/appended.ts';
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
 import type { Check, Violation } from '#protocols/kit/proofs/checker.ts';
 import { nameOf, type Effect, type Json, type NodeId } from '#protocols/kit/protocol.ts';
@@ -97,6 +98,19 @@ export function wasRequested({ sessions }: Pick<ClientFacts, 'sessions'>, comman
   return false;
 }
 
+/** Equivalent to comparing the commands' texts, but avoids formatting operations. */
+export function isSameCommand(one: LogCommand, other: LogCommand): boolean {
+  if (one.type !== 'operation' || other.type !== 'operation')
+    return one.type === other.type && textOf(one) === textOf(other);
+  const { client, session, sequence } = one;
+  return (
+    client === other.client &&
+    session === other.session &&
+    sequence === other.sequence &&
+    isSameOperation(one.operation, other.operation)
+  );
+}
+
 interface OperationFields extends Pick<Operation, 'type'> {
   readonly transaction?: number;
   readonly key?: string;
@@ -105,7 +119,7 @@ interface OperationFields extends Pick<Operation, 'type'> {
 }
 
 /** The result must match a comparison of the operations' texts, which would be slower. */
-export function isSameOperation(one: OperationFields, other: OperationFields): boolean {
+function isSameOperation(one: OperationFields, other: OperationFields): boolean {
   return (
     one.type === other.type &&
     one.key === other.key &&
@@ -128,8 +142,7 @@ export function onInvoke(
     seq,
   };
   const key = sessionKey(node, session);
-  const asked = getBounded(facts.sessions, key)?.asked.slice(1 - ASKED_MAX) ?? [];
-  asked.push(waiting);
+  const asked = appended(getBounded(facts.sessions, key)?.asked.slice(1 - ASKED_MAX) ?? [], waiting);
   setBounded(facts.sessions, key, { asked, waiting }, NAMES_MAX);
   return null;
 }

@@ -1,7 +1,7 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
-import { readOnce } from '#util/packed.ts';
+import { readStored } from './stored.ts';
 import type { LogCommand } from '#protocols/log-service/command.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';
 import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
@@ -143,14 +143,16 @@ interface DecodedSave {
   readonly edge: number;
 }
 
-const readSave = readOnce((records: readonly Saved[]): DecodedSave => {
+function readSave(records: readonly Saved[]): DecodedSave {
   const votes: SavedVote[] = [];
   const gone: number[] = [];
-  let [promised, diskId, edge]: [number | null, number | null, number] = [null, null, 0];
+  let promised: number | null = null;
+  let diskId: number | null = null;
+  let edge = 0;
   for (const record of records) {
     const slot = record.value === null ? slotOfRecord(record) : 0;
     if (slot > 0) gone.push(slot);
-    const fact = readRecord(record);
+    const fact = record.value === null ? null : readStored(record).fact;
     if (fact?.type === 'vote')
       votes.push({ slot: fact.slot, ballot: numberOf(fact.vote.ballot), command: fact.vote.command });
     else if (fact?.type === 'ballot') promised = numberOf(fact.ballot);
@@ -158,7 +160,7 @@ const readSave = readOnce((records: readonly Saved[]): DecodedSave => {
     else if (fact?.type === 'born') ({ diskId } = fact);
   }
   return { votes, gone, promised, diskId, edge };
-});
+}
 
 /** Checks a save. A promise and each vote are actions of the specification; other records are stutters. */
 export function onSave(log: LogConformance, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {

@@ -1,5 +1,5 @@
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
-import { isSameOperation } from '#protocols/log-service/client/checks.ts';
+import { isSameCommand } from '#protocols/log-service/client/checks.ts';
 import { textOf, type LogCommand, type Member } from '#protocols/log-service/command.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
@@ -25,19 +25,6 @@ export const language: ValueFormat<LogCommand> = {
   text: (command) => JSON.stringify(textOf(command)),
   place: 'slot',
 };
-
-/** Equivalent to comparing the commands' texts, but avoids formatting operations. */
-function isSameCommand(one: LogCommand, other: LogCommand): boolean {
-  if (one.type !== 'operation' || other.type !== 'operation')
-    return one.type === other.type && textOf(one) === textOf(other);
-  const { client, session, sequence } = one;
-  return (
-    client === other.client &&
-    session === other.session &&
-    sequence === other.sequence &&
-    isSameOperation(one.operation, other.operation)
-  );
-}
 
 /** Copy-on-write: only the fork that matches `owner` (`Paged.owner`) may mutate the slot. */
 export interface OwnedPhase2 {

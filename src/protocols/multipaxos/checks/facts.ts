@@ -4,6 +4,7 @@
  */
 import { NO_BALLOT, formatBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
+import { appended } from '#util/appended.ts';
 import { createBounded, forkBounded } from '#util/bounded.ts';
 import type { Bounded } from '#util/bounded.ts';
 import { forkClientFacts, createClientFacts, type ClientFacts } from '#protocols/log-service/client/checks.ts';
@@ -75,7 +76,7 @@ export interface CommandTally {
   readonly ballot: Ballot;
   /** The command voted for. Empty up to engine 3, which counted all votes of a ballot together. */
   readonly text: string;
-  readonly voters: CountedVoter[];
+  voters: readonly CountedVoter[];
 }
 
 export interface ChosenCommandFact extends CommandVote {
@@ -211,7 +212,9 @@ export function addProposal(record: MultiPaxosSlotFacts, proposal: CommandPropos
 }
 
 /** Returns a slot's proposals in the order made. */
-export function proposalsIn({ proposals }: MultiPaxosSlotFacts): CommandProposal[] {
+export function proposalsIn({ proposals }: MultiPaxosSlotFacts): readonly CommandProposal[] {
+  // Most slots have one proposal.
+  if (proposals.isLeaf && proposals.items.length === 1) return proposals.items;
   return sortedValues(proposals).sort((a, b) => a.seq - b.seq);
 }
 
@@ -223,9 +226,9 @@ export function tallyFor(
   const known = knownTally(facts, record, vote);
   const { owner, tallies } = record;
   if (known?.owner === owner) return known;
-  const own = { owner, ballot: vote.ballot, text: tallied(facts, vote.text), voters: known?.voters.slice() ?? [] };
+  const own = { owner, ballot: vote.ballot, text: tallied(facts, vote.text), voters: known?.voters ?? [] };
   const others = getSorted(tallies, rankKey(vote.ballot))?.filter((tally) => tally !== known) ?? [];
-  record.tallies = withSorted(tallies, rankKey(vote.ballot), [...others, own]);
+  record.tallies = withSorted(tallies, rankKey(vote.ballot), appended(others, own));
   return own;
 }
 

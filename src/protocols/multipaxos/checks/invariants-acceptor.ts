@@ -2,8 +2,8 @@ import { NO_BALLOT, compareBallots, formatBallot, isBallot, sameBallot } from '.
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
+import { appended } from '#util/appended.ts';
 import { setBounded } from '#util/bounded.ts';
-import { readOnce } from '#util/packed.ts';
 import { clearPaged, deletePaged, forkPaged, getPaged, pagedEntries, setPaged } from '#util/paged.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
@@ -17,8 +17,8 @@ import type { MultiPaxosFacts, MultiPaxosServerFacts, MultiPaxosSlotFacts, Comma
 import { markChosen } from './invariants-log.ts';
 import { onProposal } from './invariants-proposer.ts';
 import type { Accepted, Alive, Promised } from '../machine/messages.ts';
-import { readRecord, slotOfRecord } from '../machine/records.ts';
-import type { StoredFact } from '../machine/records.ts';
+import { slotOfRecord } from '../machine/records.ts';
+import { readStored, type DecodedRecord } from './stored.ts';
 import type { Vote as LogVote } from '../machine/state.ts';
 import { legacy } from '../machine/legacy.ts';
 
@@ -113,16 +113,6 @@ function checkDisk(
   return violation;
 }
 
-interface DecodedRecord {
-  readonly fact: StoredFact | null;
-  readonly text: string;
-}
-
-const readStored = readOnce((record: Saved): DecodedRecord => {
-  const fact = readRecord(record);
-  return { fact, text: fact?.type === 'vote' ? textOf(fact.vote.command) : '' };
-});
-
 function recordOnDisk(server: MultiPaxosServerFacts, seq: number, { fact, text }: DecodedRecord): void {
   if (fact?.type === 'ballot') {
     server.saved = fact.ballot;
@@ -189,7 +179,7 @@ function onVoteSaved(
     return allOf(violation, countVote(facts, seq, node, server.diskId, slot, slotOf(facts, slot), vote));
   }
   announceVote(server, slot, vote);
-  const proposed = onProposal(facts, seq, node, slot, ballot, command);
+  const proposed = onProposal(facts, seq, node, slot, ballot, command, vote.text);
   return allOf(violation, proposed, countVote(facts, seq, node, server.diskId, slot, slotOf(facts, slot), vote));
 }
 
@@ -340,13 +330,13 @@ function countVote(
   record: MultiPaxosSlotFacts,
   vote: CommandVote,
 ): Violation | null {
-  const { voters } = tallyFor(facts, record, vote);
-  for (const voter of voters) if (voter.node === node && voter.diskId === diskId) return null;
-  voters.push({ node, diskId, seq });
+  const tally = tallyFor(facts, record, vote);
+  for (const voter of tally.voters) if (voter.node === node && voter.diskId === diskId) return null;
+  const voters = (tally.voters = appended(tally.voters, { node, diskId, seq }));
   if (record.chosen?.text === vote.text) return null;
   const config = configAt(facts, slot);
-  const counted: NodeId[] = [];
-  for (const voter of voters) if (isMember(config, voter.node, voter.diskId)) counted.push(voter.node);
+  let counted: readonly NodeId[] = [];
+  for (const voter of voters) if (isMember(config, voter.node, voter.diskId)) counted = appended(counted, voter.node);
   if (!isQuorum(serverOf(facts, vote.ballot.node).config.quorum, 2, config.nodes, counted)) return null;
   return markChosen(facts, seq, slot, record, vote, counted, voters);
 }

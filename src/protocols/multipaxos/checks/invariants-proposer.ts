@@ -7,7 +7,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
-import { NAMES_MAX } from '#protocols/log-service/client/checks.ts';
+import { isSameCommand, NAMES_MAX } from '#protocols/log-service/client/checks.ts';
 import { textOf } from '#protocols/log-service/command.ts';
 import type { LogCommand } from '#protocols/log-service/command.ts';
 import { rankKey } from '#protocols/kit/votes/rank.ts';
@@ -56,6 +56,7 @@ export function onPromised(facts: MultiPaxosFacts, seq: number, node: NodeId, fr
   };
 }
 
+/** @param knownText the command's text, if the caller has it */
 export function onProposal(
   facts: MultiPaxosFacts,
   seq: number,
@@ -63,10 +64,13 @@ export function onProposal(
   slot: number,
   ballot: Ballot,
   command: LogCommand,
+  knownText?: string,
 ): Violation | null {
-  const text = textOf(command);
   const known = getPaged(facts.slots, slot);
   const first = known === undefined ? null : proposalAt(known, ballot);
+  // An accept repeats the leader's own vote, and comparing fields is faster than building a text.
+  if (first !== null && isSameCommand(first.command, command)) return null;
+  const text = knownText ?? textOf(command);
   const name = (): string => `${nameOf(node)} proposed ${formatVote({ ballot, text })} in slot ${slot}`;
   if (first !== null) {
     if (first.text === text) return null;

@@ -11,6 +11,7 @@ import { LAMPORTS_RULES } from '../spec/rules.ts';
 import {
   addPrepared,
   addProposal,
+  addToTally,
   BALLOTS_MAX,
   lastVote,
   maxBalOf,
@@ -118,11 +119,8 @@ export function phase1b(
   own.ballot = afterPromise(rules, before, ballot);
   own.seq = seq;
   if (ballot <= phase1.forgotten && known === null) return null;
-  const { acceptors, seqs } = known ?? addPrepared(phase1, ballot, NO_EVENT);
-  if (!acceptors.includes(acceptor)) {
-    acceptors.push(acceptor);
-    seqs.push(seq);
-  }
+  const prepared = known ?? addPrepared(phase1, ballot, NO_EVENT);
+  if (!prepared.acceptors.includes(acceptor)) addToTally(prepared, acceptor, seq);
   const isAnswer = ballot >= answersFrom(rules, before);
   if (known !== null && isAnswer) return null;
   const name = `${nameOfAcceptor(acceptor)} promised ${nameOfBallot(ballot)}${placeOf(place, slot)}`;
@@ -139,8 +137,7 @@ export function phase1b(
 export function lateAnswer(phase1: Phase1, acceptor: number, ballot: number, seq: number): void {
   const known = maxBalOf(phase1, acceptor).ballot === ballot ? preparedAt(phase1, ballot) : null;
   if (known === null || known.acceptors.includes(acceptor)) return;
-  known.acceptors.push(acceptor);
-  known.seqs.push(seq);
+  addToTally(known, acceptor, seq);
 }
 
 /** Checks that a sent 1b was saved first. */
@@ -315,10 +312,7 @@ export function phase2b<Value>(
   if (first === null && ballot <= phase2.forgotten) return null;
   const isProposed = first !== null && first.seq !== NO_EVENT && isSame(language, first.value, value);
   const vote = isProposed ? first : votedFor(language, phase2, ballot, value);
-  if (!vote.acceptors.includes(acceptor)) {
-    vote.acceptors.push(acceptor);
-    vote.seqs.push(seq);
-  }
+  if (!vote.acceptors.includes(acceptor)) addToTally(vote, acceptor, seq);
   if (isProposed && ballot >= votesFrom(rules, before))
     return choose(language, phase2, slot, vote, quorum, electorate, seq);
   const name = `${nameOfAcceptor(acceptor)} voted for ${nameVote(language, ballot, value)} in ${language.place} ${slot}`;
@@ -414,7 +408,7 @@ function choose<Value>(
   }
   if (!isQuorumMask(quorum, 2, electorate.nodes, set)) return null;
   if (chosen === null) {
-    phase2.chosen = { ...vote, acceptors: vote.acceptors.slice(), seqs: vote.seqs.slice() };
+    phase2.chosen = { ...vote };
     return null;
   }
   const [before, now] = [chosen, vote].map(

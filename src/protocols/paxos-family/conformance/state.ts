@@ -9,6 +9,7 @@ import { isBallot } from '../ballot.ts';
 import type { Ballot } from '../ballot.ts';
 import { nameOf, NODES_MAX } from '#protocols/kit/protocol.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { appended } from '#util/appended.ts';
 import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 
 /** The radix for packing a node ID with a round or a disk ID. */
@@ -45,9 +46,10 @@ export function nameOfAcceptor(acceptor: number): string {
   return diskId === 1 ? nameOf(nodeOf(acceptor)) : `${nameOf(nodeOf(acceptor))}@${diskId}`;
 }
 
+/** Copies of a tally share its lists, so they are replaced and never changed. */
 export interface AcceptorTally {
-  readonly acceptors: number[];
-  readonly seqs: number[];
+  acceptors: readonly number[];
+  seqs: readonly number[];
 }
 
 export interface Prepared extends AcceptorTally {
@@ -78,7 +80,7 @@ export interface Phase2Proposal<Value> extends AcceptorTally {
 }
 
 export interface Phase2<Value> {
-  readonly proposals: Phase2Proposal<Value>[];
+  proposals: Phase2Proposal<Value>[];
   forgotten: number;
   chosen: Phase2Proposal<Value> | null;
   /** Promises that reported something other than the acceptor's last vote. Never changed in place. */
@@ -107,7 +109,12 @@ export function copyPhase2<Value>({ proposals, forgotten, chosen, misreports }: 
 }
 
 function copyTally<T extends AcceptorTally>(tally: T): T {
-  return { ...tally, acceptors: tally.acceptors.slice(), seqs: tally.seqs.slice() };
+  return { ...tally };
+}
+
+export function addToTally(tally: AcceptorTally, acceptor: number, seq: number): void {
+  tally.acceptors = appended(tally.acceptors, acceptor);
+  tally.seqs = appended(tally.seqs, seq);
 }
 
 export function knowsAcceptor({ maxBal }: Phase1, acceptor: number): boolean {
@@ -147,7 +154,7 @@ export function addProposal<Value>(
   seq: number,
 ): Phase2Proposal<Value> {
   const fresh = { ballot, value, seq, acceptors: [], seqs: [] };
-  phase2.proposals.push(fresh);
+  phase2.proposals = appended(phase2.proposals, fresh);
   forgetLowest(phase2, phase2.proposals);
   return fresh;
 }
