@@ -6,8 +6,7 @@
 import { Eye } from '@lucide/vue';
 import { TooltipProvider } from 'reka-ui';
 import { computed, nextTick, onMounted, onUnmounted, shallowRef } from 'vue';
-import { mainMessages } from '#entry/window/contract.ts';
-import { useActions } from './actions/actions.ts';
+import { useMenuBar } from './actions/menu-bar.ts';
 import PaneHandle from './components/PaneHandle.vue';
 import { painted } from './lib/animation-frames.ts';
 import { useKeyboard } from './actions/keyboard.ts';
@@ -51,7 +50,6 @@ const column = useColumn();
 const featureStores = useFeatureStores();
 const lecture = useLecture();
 const whatIf = useWhatIf();
-const actions = useActions();
 
 /** Sizes, px. */
 const RIGHT_MIN = 300;
@@ -124,14 +122,8 @@ function focusStage(): void {
   document.querySelector<HTMLElement>('[data-node][tabindex="0"]')?.focus();
 }
 
-const unsubscribe = window.synod.on('menu', (message) => {
-  const id = mainMessages.menu.safeParse(message);
-  if (id.success) actions.perform(id.data);
-});
-onUnmounted(() => {
-  unsubscribe();
-  run.detach();
-});
+useMenuBar();
+onUnmounted(() => run.detach());
 </script>
 
 <template>

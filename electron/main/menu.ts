@@ -18,18 +18,21 @@ interface MenuOptions {
   act(action: MenuAction): void;
   readonly features: FeatureMenus;
   readonly recent: readonly RecentRun[];
+  /** The actions that the open lesson or challenge rules out. */
+  readonly disabled: readonly string[];
   openRecent(id: string): void;
   /** Adds Reload and Developer Tools. */
   readonly developer: boolean;
 }
 
 export function menuTemplate(
-  { act, features, recent, openRecent, developer }: MenuOptions,
+  { act, features, recent, disabled, openRecent, developer }: MenuOptions,
   mac: boolean,
 ): MenuItemConstructorOptions[] {
   // Keys without a modifier are only displayed. The page handles them, because it knows when the user is typing.
   const itemOf = ({ label, action, accelerator }: MenuEntry): MenuItemConstructorOptions => ({
     label,
+    enabled: !disabled.includes(action),
     click: () => act(action),
     // macOS would take such keys from text fields, so they are omitted there.
     ...(accelerator !== undefined &&

@@ -60,6 +60,7 @@ export interface MainBundle {
 
 let window: BrowserWindow | null = null;
 let dataFolder = '';
+const menu = { recent: [] as readonly RecentRun[], disabled: [] as readonly string[] };
 
 /** Whether startup can continue. If not, prints the error, help or version and exits. */
 export function validateArguments(args: readonly string[]): boolean {
@@ -85,7 +86,8 @@ export function begin(start: MainStartOptions): MainHandlers {
     ),
     send: (channel, message) => opened.isDestroyed() || opened.webContents.send(channel, message),
     onDocument: (state) => opened.isDestroyed() || showDocument(opened, state),
-    onRecent: (runs): void => showMenu(parts, runs),
+    onRecent: (runs): void => showMenu(parts, { recent: runs }),
+    disableInMenu: (disabled): void => showMenu(parts, { disabled }),
     mayDiscard: (kind) => confirmDiscard(window, kind),
     drop: (dropped): Promise<void> => openDropped(service, files, dropped),
     present: createPresentationToggle(opened),
@@ -102,6 +104,7 @@ export function begin(start: MainStartOptions): MainHandlers {
   opened.webContents.on('did-start-loading', () => {
     service.dialogHold.set(false);
     draft = '';
+    if (menu.disabled.length > 0) showMenu(parts, { disabled: [] });
   });
   // Opening a file or program can be slow, so `session:info` does not wait for it.
   let opening = options.file !== null || options.program !== undefined;
@@ -187,14 +190,15 @@ function appInfo(): AppInfo {
   };
 }
 
-function showMenu({ service, recent }: App, runs: readonly RecentRun[]): void {
+function showMenu({ service, recent }: App, change: Partial<typeof menu>): void {
+  Object.assign(menu, change);
   if (window === null || window.isDestroyed()) return;
   const { webContents } = window;
   const template = menuTemplate(
     {
       act: (action) => webContents.send('menu', action),
       features: featureMenus,
-      recent: runs,
+      ...menu,
       openRecent: (id) => void showingErrors(service, 'This run cannot be opened', () => recent.open(id)),
       developer: !app.isPackaged,
     },

@@ -11,6 +11,7 @@ const requests: { readonly [C in Exclude<WindowChannel, 'run:drop'>]: true } = {
   'window:zoom': true,
   'window:dialog': true,
   'window:draft': true,
+  'window:menu': true,
   'window:past': true,
   'session:info': true,
   'session:attach': true,

@@ -188,6 +188,11 @@ export function useActions() {
 
   return {
     offered: (): Action[] => allowedActions().filter((action) => action.offered?.(run) ?? true),
+    /** Returns those of the actions that the open lesson or challenge rules out. */
+    ruledOut: (ids: readonly string[]): string[] =>
+      allActions()
+        .filter((action) => ids.includes(action.id) && !ui.cover?.actions[action.id] && whyForbidden(action) !== null)
+        .map(({ id }) => id),
     /**
      * Binds an action to `node` (default: the selected node).
      * @throws Error if the id is unknown

@@ -20,7 +20,7 @@ export interface AppHost<Programs>
   extends
     ServiceOptions,
     Omit<FeaturesHost<Programs>, 'send'>,
-    Pick<RequestDeps, 'info' | 'drop' | 'present' | 'setDraft' | 'zoom' | 'copy'> {
+    Pick<RequestDeps, 'info' | 'drop' | 'present' | 'setDraft' | 'disableInMenu' | 'zoom' | 'copy'> {
   readonly send: Send<typeof mainMessages>;
   readonly access: FileAccess;
   readonly journals: JournalStore;

@@ -18,6 +18,8 @@ export interface RequestDeps {
   drop(files: readonly string[]): Promise<void>;
   present(on: boolean): void;
   setDraft(excerpt: string): void;
+  /** Absent where there is no menu bar. */
+  disableInMenu?(actions: readonly string[]): void;
   zoom(how: CoreOutput<'window:zoom'>['how']): void;
   copy(what: CoreOutput<'copy'>): Promise<null>;
 }
@@ -31,6 +33,7 @@ export function coreHandlers({
   drop,
   present,
   setDraft,
+  disableInMenu,
   zoom,
   copy,
 }: RequestDeps): CoreHandlers {
@@ -48,6 +51,10 @@ export function coreHandlers({
     'window:dialog': ({ open }) => service.dialogHold.set(open),
     'window:draft': ({ excerpt }) => {
       setDraft(excerpt);
+      return null;
+    },
+    'window:menu': ({ disabled }) => {
+      disableInMenu?.(disabled);
       return null;
     },
     'window:past': ({ run, seq }) => {

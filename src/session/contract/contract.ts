@@ -228,6 +228,8 @@ export const coreRequests = {
   'window:dialog': z.strictObject({ open: z.boolean() }),
   /** The start of text that the user typed in a dialog and has not saved; empty if there is none. */
   'window:draft': z.strictObject({ excerpt: z.string().max(DRAFT_EXCERPT_MAX) }),
+  /** The menu bar's actions that the open lesson or challenge rules out. */
+  'window:menu': z.strictObject({ disabled: z.array(z.string().max(40)).max(100) }),
   /** The past moment on screen, as a count of events; absent at the run's end. */
   'window:past': z.strictObject({ run: z.int().min(0), seq: z.int().min(0).optional() }),
   /** The window has processed this frame and can take another. */
@@ -240,6 +242,7 @@ export interface CoreResults extends StepsResults {
   'window:zoom': null;
   'window:dialog': null;
   'window:draft': null;
+  'window:menu': null;
   'window:past': null;
   /** `null` while the run is still loading. */
   'session:info': SessionInfo | null;

@@ -14,3 +14,17 @@ test('the menu bar has one entry for each of its actions, of the core and of the
   });
   expect(sent.toSorted()).toEqual(registry().menuActions.toSorted());
 });
+
+test('the menu bar offers no way out of a challenge that can only be solved By hand @slow', async ({ synod }) => {
+  const disabled = () =>
+    synod.inMain(({ Menu }) =>
+      (Menu.getApplicationMenu()?.items ?? [])
+        .flatMap(({ submenu }) => submenu!.items)
+        .filter(({ type, enabled }) => type === 'normal' && !enabled)
+        .map(({ label }) => label),
+    );
+  await synod.request('learn:open', { name: 'overwrite-by-hand' });
+  await expect.poll(disabled).toEqual(expect.arrayContaining(['Play or Pause', 'By Hand, or Let It Run']));
+  await synod.request('session:new', { seed: 1 });
+  await expect.poll(disabled).toEqual([]);
+});

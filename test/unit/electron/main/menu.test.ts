@@ -5,7 +5,7 @@ import { menuTemplate } from '#electron/main/menu.ts';
 test('on macOS, editing keys come from roles, and no menu entry takes a typing key', () => {
   const features = { file: [{ label: 'Lab', action: 'lab', accelerator: 'E' }], run: [] } as const;
   const menus = menuTemplate(
-    { act: vi.fn<() => void>(), features, recent: [], openRecent: vi.fn<() => void>(), developer: false },
+    { act: vi.fn<() => void>(), features, recent: [], disabled: [], openRecent: vi.fn<() => void>(), developer: false },
     true,
   );
   const entries = menus.flatMap((menu) => (menu.submenu as MenuItemConstructorOptions[] | undefined) ?? menu);
