@@ -5,7 +5,7 @@ import type { AttemptFacts } from '#view/model/attempts.ts';
 import { readable } from '#view/model/words.ts';
 import { hasWords, type AttemptColumn } from '#view/stage/rows/attempts/block.ts';
 import { allowedOffers, cellOffers, type CellOffers } from '#view/stage/rows/attempts/controls.ts';
-import { attemptSentence, cellSentence } from '#view/stage/rows/attempts/words.ts';
+import { attemptSentence, cellSentence, phasesOf } from '#view/stage/rows/attempts/words.ts';
 import type { RowsTable } from '#view/stage/rows/table.ts';
 import { controlAt } from './control-cells.ts';
 import { forPointer } from '../../lib/pointer.ts';
@@ -39,13 +39,15 @@ export function placeBeside(
   step: number,
 ): RowsPosition {
   const attemptsIn = (one: number) => unfolded.find((other) => other.slot === one)?.attempts;
-  // A slot has two stops for each attempt, and a last one for its own column.
+  // A slot has a stop for each phase of each attempt, and a last one for its own column.
+  const phases = unfolded[0] === undefined ? [] : phasesOf(unfolded[0].wording);
+  const each = phases.length;
   const stopAt = (one: number, stop: number): RowsPosition['attempt'] => {
-    const facts = attemptsIn(one)?.at(stop >> 1);
-    return facts && { id: facts.id, phase: stop % 2 === 0 ? 1 : 2 };
+    const facts = attemptsIn(one)?.at(Math.floor(stop / each));
+    return facts && { id: facts.id, phase: phases[stop % each]! };
   };
-  const last = 2 * (attemptsIn(slot)?.length ?? 0);
-  const stop = attempt ? 2 * (attemptsIn(slot)?.indexOf(attempt.id) ?? -1) + attempt.phase - 1 : last;
+  const last = each * (attemptsIn(slot)?.length ?? 0);
+  const stop = attempt ? each * (attemptsIn(slot)?.indexOf(attempt.id) ?? -1) + phases.indexOf(attempt.phase) : last;
   const next = Math.max(-1, stop) + step;
   if (next >= 0 && next <= last) return { row, slot, attempt: stopAt(slot, next) };
   if (slot + step < 1 || slot + step > end) return { row, slot, attempt };

@@ -72,6 +72,17 @@ it('a forced ballot names the vote that forced it, and the ballot that chose sta
   );
 });
 
+it('a protocol without phase 1 has no column for it, for the eye or the keyboard', async () => {
+  await story('attempt-changing-votes', 30);
+  show(ServerRows);
+  expect(one('[data-attempt="1:1.1"]').textContent).toMatch(/^1\.1 n1 proposes blue: chosenaccept$/);
+  one('[role="grid"]').dispatchEvent(new FocusEvent('focus'));
+  expect([await press('ArrowLeft'), await press('ArrowLeft')]).toEqual([
+    expect.stringMatching(/^Phase 2: .* n3 proposes "red"/),
+    expect.stringMatching(/^Phase 2: n1 accepted "blue"/),
+  ]);
+});
+
 it('the table of a past moment shows only what had happened by then', async () => {
   const on = await adoption();
   show(ServerRows);

@@ -31,7 +31,7 @@ export interface AttemptColumn {
   readonly detail: Detail;
   readonly x: number;
   readonly width: number;
-  /** The width of phase 1. Phase 2 has the rest. */
+  /** The width of phase 1, or 0 if the protocol has none. Phase 2 has the rest. */
   readonly split: number;
   /** Whether an arrow leads to it from the vote that forced its value. */
   readonly hasThread: boolean;
@@ -72,7 +72,8 @@ export class AttemptBlock {
     const label = (value: string): string => (face.phases!.isShared ? labelOf(face, value, values) : value);
     const abridge = abridger(values.map(label));
     const shown = (value: string): string => abridge(label(value), VALUE_EMS_MAX);
-    this.wording = { face, shown, isByHand: this.#isByHand, isUnnumbered: isNarrow || onePhaseOf(world) !== undefined };
+    const lacksPhase1 = onePhaseOf(world) !== undefined;
+    this.wording = { face, shown, isByHand: this.#isByHand, isUnnumbered: isNarrow || lacksPhase1, lacksPhase1 };
     this.brief = (value) => abridge(label(value), BRIEF_EMS_MAX);
   }
 
@@ -155,7 +156,7 @@ export class AttemptBlock {
     const rank = cellTextWidth(face.rank(facts.rank).text) + (facts.verdict === 'chosen' ? TICK_WIDTH : 0);
     if (detail === 'signs') {
       const width = Math.max(SIGNS_MIN, rank + 8, cellTextWidth(signText(facts, this.brief)));
-      return [width / 2, width];
+      return [wording.lacksPhase1 ? 0 : width / 2, width];
     }
     const pick = (texts: readonly string[]): string => (detail === 'full' ? texts[0]! : texts.at(-1)!);
     // Room is kept for the vote that may come, so that the columns do not move when it does.
@@ -169,6 +170,7 @@ export class AttemptBlock {
       );
     }) as [number, number];
     const heading = rank + cellTextWidth(pick(headingTexts(wording, facts))) + 22;
+    if (wording.lacksPhase1) return [0, Math.max(second, heading)];
     const spare = Math.ceil(Math.max(0, heading - first - second - GAP) / 2);
     return [first + spare + GAP, first + second + 2 * spare + GAP];
   }

@@ -9,12 +9,11 @@ import { emsOf } from '../labels.ts';
 import { HEAD_HEIGHT, NOTES_HEIGHT, TICK_WIDTH, type PlacedRow } from '../placed-rows.ts';
 import type { UnfoldedSlot } from '../table.ts';
 import { CELL_PADDING, TEXT_SIZE, cellTextWidth, type AttemptColumn } from './block.ts';
-import { cellTexts, headingTexts, phaseText, signText } from './words.ts';
+import { cellTexts, headingTexts, phasesOf, phaseText, signText } from './words.ts';
 
 const GAP = 3;
 const OUTLINED_MIN = 16;
 const HEADING_HEIGHT = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
-const PHASES = [1, 2] as const;
 const PLAIN = '--text-2';
 const QUIET = '--text-3';
 const THREAD = { fill: 'none', stroke: '--text', 'stroke-width': 1.5 };
@@ -54,7 +53,7 @@ export function drawAttempts(scene: AttemptScene, unfolded: UnfoldedSlot, place:
     const facts = attempts.at(column.from)!;
     const rank = face.rank(facts.rank).text;
     const unsent = unfolded.unsent.find(({ id }) => id === facts.id);
-    return PHASES.flatMap((phase) => {
+    return phasesOf(wording).flatMap((phase) => {
       const { x, width } = phaseBox(column, phase);
       const texts = facts.cells[phase - 1]!.map((cell) => {
         const all = cell === undefined ? [''] : cellTexts(wording, cell);
@@ -170,7 +169,7 @@ function drawHeading(column: AttemptColumn, { attempts, wording, brief, inkOf }:
   const room = width - cellTextWidth(rank) - indent - 22;
   const text = texts.find((one) => cellTextWidth(one) <= room) ?? texts.at(-1)!;
   const size = 13 * emsOf(text) + 3 <= room ? 13 : TEXT_SIZE;
-  const phases = PHASES.map((phase) => {
+  const phases = phasesOf(wording).map((phase) => {
     const { x, width: own } = phaseBox(column, phase);
     return below(x - column.x + own / 2, phaseText(wording, phase));
   });

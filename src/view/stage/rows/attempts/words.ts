@@ -14,7 +14,11 @@ export interface Wording {
   readonly isByHand: boolean;
   /** Whether a phase is named by its request alone: the table is narrow, or there is only one phase. */
   readonly isUnnumbered?: boolean;
+  readonly lacksPhase1?: boolean;
 }
+
+/** The phases that have a column. */
+export const phasesOf = ({ lacksPhase1 }: Wording): Phase[] => (lacksPhase1 ? [2] : [1, 2]);
 
 const LOSSES: Readonly<Record<LossCause, readonly [word: string, clause: string]>> = {
   loss: ['lost', 'was lost'],
