@@ -13,7 +13,7 @@ const ofGroups: Readonly<Record<ActionGroup, Showable | null>> = {
 };
 
 const exceptions: readonly (readonly [part: Showable | null, ...ids: string[]])[] = [
-  [null, 'crash', 'restart', 'isolate', 'join', 'heal', 'play-pause', 'select-node', 'select-nothing', 'go-live'],
+  [null, 'crash', 'restart', 'heal', 'play-pause', 'select-node', 'select-nothing', 'go-live'],
   [null, 'undo', 'redo'],
   ['proposals', 'propose'],
   ['toolbar', 'find', 'present'],
@@ -36,6 +36,8 @@ const partOf = new Map(exceptions.flatMap(([part, ...ids]) => ids.map((id) => [i
 
 /** Returns why the open lesson withholds the action, or `null`. */
 export function whyHidden({ id, group }: Action, { lesson }: Pick<ActionContext, 'lesson'>): string | null {
+  // They are the way to drag without a pointer.
+  if ((id === 'isolate' || id === 'join') && lesson.view?.movesNodes) return null;
   const part = partOf.has(id) ? partOf.get(id)! : ofGroups[group];
   return part !== null && lesson.hides(part) ? 'This step does not use it. Leave the lesson to get everything.' : null;
 }

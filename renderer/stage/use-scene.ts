@@ -13,7 +13,7 @@ import type { World } from '#cluster/world/world.ts';
 import type { Groups } from '#cluster/network/topology.ts';
 import { CLIENT_FIRST, type MessageKind, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Phase } from '#protocols/kit/votes/quorum.ts';
-import { packetInks } from '#view/picture/inks.ts';
+import { packetInks, PLAIN_INK } from '#view/picture/inks.ts';
 import { useCone } from '../stores/cone.ts';
 import { useSelection } from '../stores/selection.ts';
 import { useTimeline } from '../stores/timeline.ts';
@@ -123,6 +123,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
 
   function replacePainter(): void {
     const { messages } = run.protocol;
+    const isPlain = lesson.hides('messages');
     const asDot = (kind: MessageKind): MessageKind => ({ ...kind, shape: 'circle', solid: true });
     painter?.remove();
     const places = root.value === null ? null : paintTargetsIn(root.value);
@@ -131,9 +132,9 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
         ? null
         : new Painter(
             places,
-            lesson.hides('messages') ? messages.map(asDot) : messages,
+            isPlain ? messages.map(asDot) : messages,
             readPalette(root.value!),
-            packetInks(run.protocol, run.face, run.painted),
+            isPlain ? () => PLAIN_INK : packetInks(run.protocol, run.face, run.painted),
             pillLabels(run.protocol, run.face, () => focus.value, lesson.hidden),
           );
     resize();
@@ -189,7 +190,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       wall,
       playing: isPlaying,
       rate: isEven && speed !== 'max' ? speed * US_PER_MS : 0,
-      losses,
+      losses: lesson.hides('messages') ? [] : losses,
       arrivals,
       cuts,
       heals,
@@ -206,7 +207,7 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
       legible: legible(),
       countdown: run.face.countdown,
       hiddenTimer: kinds.hiddenTimer,
-      hidesCauses: lesson.hides('messages'),
+      isUniform: lesson.hides('messages'),
       hidesTimers: lesson.hides('timers'),
       reducedMotion: ui.reducedMotion,
       room: layout.value!.room,
@@ -220,7 +221,8 @@ export function useScene({ root, size, layout, sideOf, marked, lit, about, knife
   }
 
   /** By hand, the step's arrows and the counts take the place of all packets. */
-  const hiddenIn = ({ byHand }: World) => (byHand ? new Set(run.protocol.messages.keys()) : kinds.hidden);
+  const hiddenIn = ({ byHand }: World) =>
+    byHand || lesson.hides('packets') ? new Set(run.protocol.messages.keys()) : kinds.hidden;
   const shoreOf = (node: NodeId) => shores.shoreOf(shown.find((island) => island.nodes.includes(node))?.id ?? 0);
   /** Only a program's packets are retraced, since their latencies are always milliseconds. */
   const brief = (): number => (run.program === null ? 0 : legible());

@@ -16,6 +16,7 @@ interface LessonFacts {
   /** The slot that the stage is to show; `null` leaves that to the stage. */
   readonly slot: number | null;
   readonly changesMembers: boolean;
+  readonly movesNodes: boolean;
   /** Set if the lesson is a practice set. */
   readonly practice: object | null;
 }

@@ -44,7 +44,10 @@ const consensusGlossary: Glossary = {
       forms: ['partitioned', 'heal', 'healed'],
       also: ['network split'],
     },
-    { term: 'bridge', meaning: 'A node that reaches two sides which cannot reach each other.' },
+    {
+      term: 'bridge',
+      meaning: 'A node that reaches two sides which cannot reach each other. They are drawn as islands that overlap.',
+    },
     {
       term: 'crash',
       meaning: 'A node stops, and loses its memory. What it has saved on its disk is still there when it restarts.',

@@ -26,7 +26,8 @@ export const showMeanings = {
   roles: 'The names of the nodes’ roles.',
   leaders: 'Crowns, candidates, and the rings of a leader’s followers.',
   timers: 'The ring of a running timer.',
-  messages: 'The shapes, labels and tooltips of packets. Without it, packets are plain dots.',
+  packets: 'The messages in flight, as dots that all look the same.',
+  messages: 'The shapes, colours, labels and tooltips of packets, and the crosses of lost ones.',
 } as const;
 
 export type Showable = keyof typeof showMeanings;

@@ -60,6 +60,8 @@ const notice = computed(() => {
   if (drift === 'strayed' && shortfall === null)
     return 'The run is no longer where this step expects it. The lesson restores it when you continue.';
   if (run.past !== null) return 'The stage shows an earlier moment than this step describes.';
+  // Below the stage the card grows with a notice, which would move the button that the learner is about to press.
+  if (shortfall?.isOnTheWay && shown.isBare) return '';
   if (shortfall !== null) return shortfall.isFinal ? `${shortfall.text} Reset the step to try again.` : shortfall.text;
   if (lesson.isRedrawn) return 'This set starts again: you began it in another version, which had other questions.';
   return restored ? 'The lesson restored the cluster before it ran this step.' : '';
@@ -127,6 +129,10 @@ watch(
     selection.selectNode(null);
     if (!shown.hides('side')) ui.tab = 'story';
   },
+);
+watch(
+  () => props.view.phase,
+  () => shown.hides('side') && selection.selectNode(null),
 );
 // Loading a step's run clears the selected slot, so this comes after it.
 watch(

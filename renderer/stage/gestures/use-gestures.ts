@@ -282,7 +282,8 @@ export function useGestures({ root, size, arrangement, scene, hovered }: Gesture
     subject.value = at;
     stage.packet = null;
     pressed = { subject: at, place: { x: event.clientX, y: event.clientY } };
-    if (at.type === 'node') selection.selectNode(at.node);
+    // Without the side panel, the ring of a selection would stay behind as one more mark.
+    if (at.type === 'node' && !lesson.hides('side')) selection.selectNode(at.node);
   }
 
   const listeners = {

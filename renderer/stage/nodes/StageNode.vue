@@ -9,6 +9,8 @@ import { figureOf } from '#view/stage/nodes/figure.ts';
 import type { NodeLook } from '#view/stage/layout/look.ts';
 import type { Side } from '#view/stage/layout/plate.ts';
 import type { Spare } from '#view/stage/layout/spare.ts';
+import { speaksPlainly } from '#view/stage/introduced.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 
 const props = defineProps<{
   card: NodeCard;
@@ -38,10 +40,11 @@ const colours = computed(() => {
   };
 });
 
+const lesson = useShownLesson();
 const falling = ref(false);
 watch(
   () => props.card.up,
-  (up) => (falling.value = !up && !props.card.starting),
+  (up) => (falling.value = !up && !props.card.starting && !speaksPlainly(lesson.hidden)),
 );
 
 const client = computed(() => isClient(props.card.node));

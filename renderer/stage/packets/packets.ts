@@ -29,6 +29,8 @@ export interface PacketScene {
   readonly hidden: ReadonlySet<number>;
   /** Flights shorter than this (µs) would only flicker, so retraces.ts shows them instead. @default 0 */
   readonly brief?: number;
+  /** Whether packets keep their size where they are crowded, since a lesson has not told them apart. */
+  readonly isUniform?: boolean;
 }
 
 /** A packet under the pointer, and its position in px. */
@@ -105,7 +107,6 @@ export class Packets {
   /** The lengths of this frame's TCP queues, by the packet that stands for each. */
   private queues: ReadonlyMap<number, number> = new Map();
   private ratio = 1;
-  /** By hand every packet waits, so a mark on each would say nothing. */
   /**
    * Whether packets are drawn as dots. To avoid flicker while playing, this stays on as long as the shared canvas is in
    * use.
@@ -189,7 +190,7 @@ export class Packets {
     for (let i = 0; i < packets.length; i++) {
       const packet = packets[i]!;
       const isMarked = packet.packet === scene.marked;
-      const isDot = this.dots || dot[i] === true;
+      const isDot = this.dots || (dot[i] === true && !scene.isUniform);
       if (crowd === null)
         this.move(this.flyingOf(packet, isMarked, isDot), packet, scene, { x: x[i]!, y: y[i]! }, ahead[i] ?? 0);
       else this.draw(crowd, packet, isMarked, isDot, x[i]!, y[i]!);

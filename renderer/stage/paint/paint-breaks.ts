@@ -31,8 +31,6 @@ export interface BreakScene {
   /** Wall time, ms. */
   readonly wall: number;
   readonly reducedMotion: boolean;
-  /** Whether a lesson hides why a packet was lost. */
-  readonly hidesCauses?: boolean;
 }
 
 export class BreakPainter {
@@ -93,9 +91,7 @@ export class BreakPainter {
     const { room, taken, reducedMotion } = scene;
     const places = breaks.map((loss) => this.placeOf(loss));
     const causes =
-      breaks.length === 0 || scene.hidesCauses
-        ? []
-        : placeLossLabels(breaks, places, { type: TYPE, gap: radius + 3, room, taken });
+      breaks.length === 0 ? [] : placeLossLabels(breaks, places, { type: TYPE, gap: radius + 3, room, taken });
     for (let n = 0; n < breaks.length; n++) {
       const loss = breaks[n]!;
       const [spot, cause] = [places[n]!, causes[n]];

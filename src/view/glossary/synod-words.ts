@@ -21,7 +21,7 @@ const special: readonly GlossaryEntry[] = [
   {
     term: 'island',
     meaning:
-      'A group of nodes that can reach each other, drawn as one area. No message crosses the water between two islands. The two sides of a bridge are islands that overlap.',
+      'A part of the network in which messages still arrive, drawn as one area. No message crosses the water between two islands.',
   },
   { term: 'latency', meaning: 'The time that a message takes to arrive. Of a request, the time until its reply.' },
   {

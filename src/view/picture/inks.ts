@@ -17,7 +17,7 @@ export type Rivals = Pick<World, 'attempts' | 'chosen'> | null | undefined;
 export type PacketInks = (packet: Packet) => string;
 
 /** For packets that carry no value and belong to no term. Gossip is paler. */
-const PLAIN_INK = '--text-2';
+export const PLAIN_INK = '--text-2';
 export const GOSSIP_INK = '--gossip';
 const NO_CARGO: Cargo = {};
 /** For what has no value and no term. */

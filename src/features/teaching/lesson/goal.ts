@@ -102,7 +102,8 @@ export class GoalAttempt {
     if (unjudged !== undefined)
       return { isFinal: true, text: `Synod cannot tell whether you have reached ${goal}: ${unjudged.why}.` };
     if (this.#isTooLong) return { isFinal: true, text: `This attempt is too long to be checked for ${goal}.` };
-    return { isFinal: false, text: `You have not yet reached ${goal}. ${this.#missingPart()}`.trimEnd() };
+    const { text, isOnTheWay } = this.#missingPart();
+    return { isFinal: false, isOnTheWay, text: `You have not yet reached ${goal}. ${text}`.trimEnd() };
   }
 
   #take(event: RunEvent): void {
@@ -184,20 +185,32 @@ export class GoalAttempt {
   }
 
   /** Returns a sentence on how close the attempt has come, or on what stands in its way; empty if nothing is known. */
-  #missingPart(): string {
-    const { pattern, count } = this.#goal;
+  #missingPart(): { text: string; isOnTheWay: boolean } {
+    const progress = this.#progress();
+    if (progress !== '') return { text: progress, isOnTheWay: false };
+    if (this.#position.end.at === this.#step.before.end.at)
+      return { text: 'Run the cluster when you are ready.', isOnTheWay: true };
+    const text = this.#obstacle();
+    return { text, isOnTheWay: text === '' };
+  }
+
+  #progress(): string {
+    const { count } = this.#goal;
     const occurred = this.#judge.progress().map((one) => one.occurred);
     const reached = Math.max(...occurred.slice(this.#nearMisses.length));
     if (reached > 0) return `You have ${reached} of ${count}.`;
     const miss = this.#nearMisses.find((_, i) => occurred[i]! > 0);
-    if (miss !== undefined) return `So far: ${this.#textOf(miss.pattern, 1)}, but ${miss.lacks}.`;
-    if (this.#position.end.at === this.#step.before.end.at) return 'Run the cluster when you are ready.';
+    return miss === undefined ? '' : `So far: ${this.#textOf(miss.pattern, 1)}, but ${miss.lacks}.`;
+  }
+
+  #obstacle(): string {
+    const { pattern } = this.#goal;
     // The members decide a change of members, whether or not the server that it concerns is up.
     const isChange = pattern.type === 'joins' || pattern.type === 'leaves';
     const node = 'node' in pattern && pattern.type !== 'restarts' && !isChange ? pattern.node : null;
     if (node !== null && this.#world.nodes.get(node)?.up === false) return `${nameOf(node)} is down.`;
     if ((isChange || pattern.type === 'chosen' || pattern.type === 'leads') && this.#lacksQuorum())
-      return 'No island has enough running servers for a quorum.';
+      return 'No island has enough running servers.';
     const { run } = this.#position;
     const proposed = run.journal.flatMap(({ command }) => (command.type === 'propose' && command.value) || []);
     const value = this.#step.moves.find((move) => move.type === 'propose')?.value;
@@ -246,6 +259,7 @@ export class GoalAttempt {
         count,
       );
     const text = patternText(pattern, this.#protocol, count);
-    return text.startsWith(face.words.chosen) ? `${face.entries === undefined ? 'a value' : 'an entry'} ${text}` : text;
+    const lacksSubject = pattern.type === 'chosen' && pattern.slot === null && count === 1;
+    return lacksSubject ? `${face.entries === undefined ? 'a value' : 'an entry'} ${text}` : text;
   }
 }

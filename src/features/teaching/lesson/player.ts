@@ -101,6 +101,7 @@ export class LessonPlayer {
       point,
       hidden: this.#step.hidden,
       changesMembers: this.#steps.some(changesMembers),
+      movesNodes: this.#step.moves.some(({ type }) => type === 'partition'),
       slot: focus === null || (focus.isAfterAnswer && this.#phase === 'task') ? null : focus.slot,
       answers: answers.map(({ text }) => text),
       guess,

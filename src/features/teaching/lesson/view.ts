@@ -6,6 +6,8 @@ export interface Shortfall {
   readonly text: string;
   /** Whether only a reset of the step can help. */
   readonly isFinal: boolean;
+  /** Whether it only says that the goal is still ahead: nothing is known to stand in the way. */
+  readonly isOnTheWay?: boolean;
 }
 
 export interface StepOutline {
@@ -36,6 +38,8 @@ export interface StepView {
   readonly hidden: readonly Showable[];
   /** Whether any step of the lesson adds or removes a server. */
   readonly changesMembers: boolean;
+  /** Whether the step asks the learner to move a node to another island. */
+  readonly movesNodes: boolean;
   /** The slot that the stage is to show; `null` leaves that to the stage. */
   readonly slot: number | null;
   readonly answers: readonly string[];

@@ -9,8 +9,8 @@ network: { latency: 700 ms }
 config: { learnEvery: 10 min, retryAfter: 1 min, backoffMin: 1 min, backoffMax: 1 min }
 steps:
   - say: >
-      A database gives each change, or transaction, a number: its ID. Its users are called clients, and two clients must
-      never get the same ID. Attempt 1: one server, n1, decides, and client blue asks for ID 1.
+      A database gives each transaction a number, its ID. Two users, or clients, must never get the same ID. Attempt 1:
+      one server, n1, decides, and client blue asks for ID 1.
     start:
       nodes: 1
       commands:
@@ -18,18 +18,17 @@ steps:
     show: [votes, chosen]
     for: 1 s
     expect: blue chosen
-    explain: The blue ring shows that n1 voted for blue. Blue is chosen, and gets ID 1.
+    explain: The ring shows that n1 voted for blue. Blue is chosen, and gets ID 1.
 
-  - say: >
-      Computers fail. The dashed line only shows you where to look. Right-click n1 and choose “Crash”.
-    point: n1
+  - say: Computers fail. Right-click n1 and choose “Crash”.
     hint: Right-click the circle of n1. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
-    explain: Now no client gets an ID. We need more than one server.
+    explain: n1 is down, so no client gets an ID. We need more servers.
 
   - say: >
-      Attempt 2: three servers, and each may decide alone. But networks fail too. Drag n3 off the white island.
+      Attempt 2: three servers, and each may decide alone. But the network between them can fail too. Drag n3 off the
+      white island.
     start:
       mutant: quorum-of-one
       checks: [Agreement]
@@ -38,13 +37,12 @@ steps:
         - { at: 2.3 s, type: propose, node: n1, value: blue, slot: 1 }
         - { at: 2.8 s, type: propose, node: n3, value: red, slot: 1 }
     skip: 2 s
-    point: n3
-    hint: Drag until n3 has an island of its own, then let go. By keyboard, press 3 and then I.
+    hint: Drag until n3 has an island of its own, or choose “Isolate” in its menu. By keyboard, press 3 and then I.
     do:
       - { type: partition, groups: [[n1, n2], [n3]] }
-    explain: n3 still runs. But messages, shown as dots, cannot go from one island to another.
+    explain: n3 still runs, but no message can go from one island to another.
 
-  - say: Client blue asks n1 for ID 1. Client red asks n3 for ID 1. Who gets it?
+  - say: Blue asks n1 for ID 1, and red asks n3. Who gets it?
     hint: What does n3 know about blue?
     answers:
       - text: Only blue
@@ -60,14 +58,15 @@ steps:
     explain: Two clients have the same ID. The servers must agree before they answer.
 
   - say: >
-      Attempt 3: a client needs the votes of a majority, two of three servers. A vote is final. Blue asks n1 and red asks
-      n3 again: who gets ID 1?
+      Attempt 3: a client needs the votes of a majority, two of three servers, and a vote is final. The dots are
+      messages. Blue asks n1 and red asks n3: who gets ID 1?
     start:
       mutant: one-phase-final-votes
       commands:
         - { at: 2 s, type: partition, groups: [[n1, n2], [n3]] }
         - { at: 2 s, type: propose, node: n1, value: blue, slot: 1 }
         - { at: 2 s, type: propose, node: n3, value: red, slot: 1 }
+    show: [votes, chosen, packets]
     skip: 2.1 s
     hint: Count the servers that each request can reach.
     answers:
@@ -81,11 +80,9 @@ steps:
         expect: nothing chosen
         why: Two of three votes are enough.
     for: 2 s
-    explain: Two majorities always share a server. That server votes for only one client, so only one can win.
+    explain: Two majorities always share a server. It votes only once, so only one client can win.
 
-  - say: >
-      Start again, with a working network. Blue, red and green ask at the same time, and each gets one final vote. Who
-      gets ID 1?
+  - say: Now the network works. Blue, red and green ask at the same time, and each gets one final vote. Who gets ID 1?
     start:
       mutant: one-phase-final-votes
       config: { learnEvery: 10 min, retryAfter: 1.2 s, backoff: false }
@@ -107,25 +104,23 @@ steps:
         expect: nothing chosen
     for: 4 s
     expect: [never n1 accepts red, never n2 accepts green, never n3 accepts blue]
-    explain: The servers ask again and again, but no vote can change. The vote is split for ever.
+    explain: No vote can change, so the vote is split for ever.
 
   - say: >
-      Attempt 4: votes may change, and a server votes for the newest request. Here n1 and n2 have given ID 1 to blue.
-      Drag n2 to the island of n3.
+      Attempt 4: a server changes its vote to the newest request. Here n1 and n2 have given ID 1 to blue. Drag n2 to the
+      island of n3.
     start:
       mutant: one-phase-changing-votes
       commands:
         - { at: 2 s, type: partition, groups: [[n1, n2], [n3]] }
         - { at: 2 s, type: propose, node: n1, value: blue, slot: 1 }
     skip: 6 s
-    point: [n2, n3]
     hint: Drop n2 on top of n3. By keyboard, go to n2 with Tab and the arrows, and move it from its menu (Shift+F10).
     do:
       - { type: partition, groups: [[n1], [n2, n3]] }
     explain: Now n2 and n3 are a majority. n3 has never heard of blue.
 
-  - say: >
-      Blue already has ID 1. Now red asks n3 for ID 1 too. Who has it in the end?
+  - say: Now red asks n3 for ID 1 too. Who has it in the end?
     commands:
       - { type: propose, node: n3, value: red, slot: 1 }
     hint: Which request is the newest for n2?
@@ -143,7 +138,7 @@ steps:
     explain: First blue had a majority, and then red. n3 did not know about the earlier votes.
 
   - say: >
-      Attempt 5: a server first collects the earlier votes of a majority. Blue has ID 1 again, red asks n3, and n2 will
+      Attempt 5: a server first collects the earlier votes of a majority. Again blue has ID 1, red asks n3, and n2 will
       report its vote for blue. Who should get the vote of n3?
     start:
       commands:
@@ -162,12 +157,12 @@ steps:
         expect: [n3 accepts blue, never two values]
     for: 3.1 s
     explain: >
-      Blue may already have a majority, so n3 adopts blue: it drops red, and supports blue. Now there are two phases. In
-      phase 1 a server collects earlier votes, and in phase 2 it requests new votes.
+      Blue may already have won, so n3 adopts blue in place of red. There are now two phases: phase 1 collects earlier
+      votes, and phase 2 requests new votes.
 
   - say: >
-      One problem is left. Here n1 and n3 can reach only n2, blue asks n1, and red asks n3. n2 will tell both servers
-      that it has not voted yet: who gets ID 1?
+      One problem is left. n2 is now on both islands, and will report to n1 and n3 that it has not voted. Blue asks n1
+      and red asks n3: who gets ID 1?
     start:
       # Without the promise, which is the next idea.
       mutant: accept-without-ballot-check
@@ -188,28 +183,26 @@ steps:
     for: 2.4 s
     expect: [n2 accepts blue after 1 promise from n2 to n3, n2 accepts red after n2 accepts blue]
     explain: >
-      n2 told n3 that it had not voted, but then it voted for blue, so its report was no longer true. After that, it
-      voted for red too. We must stop the late vote for blue.
+      After its report to n3, n2 voted for blue, so the report became false. Then it voted for red too. We must stop
+      the late vote for blue.
 
   - say: >
-      To stop late votes, each try gets a number, called its ballot. Ballot 1.1 is try 1 of n1, and the higher ballot
-      1.3 is try 1 of n3. Run the same story, and watch n2.
+      To stop late votes, each request gets a number, its ballot. Ballot 1.1 is round 1 of n1, and the higher ballot 1.3
+      is round 1 of n3. Run the same story, and watch n2.
     start:
       commands:
         - { at: 2 s, type: cut, links: [{ from: n1, to: n3 }, { from: n3, to: n1 }] }
         - { at: 2 s, type: propose, node: n1, value: blue, slot: 1 }
         - { at: 2.5 s, type: propose, node: n3, value: red, slot: 1 }
-    show: [votes, chosen, ballots]
+    show: [votes, chosen, packets, ballots]
     skip: 2.6 s
     for: 0.7 s
     expect: n2 promises ballot 1.3 after n2 promises ballot 1.1
     explain: >
-      With its report, n2 now gives n3 a promise: “I will not vote in any ballot lower than 1.3.” So no older try can
-      make the report false. Each server shows the highest ballot that it has promised.
+      With its report, n2 gives n3 a promise: “I will not vote in a ballot lower than 1.3.” Each server shows the
+      highest ballot that it has promised.
 
-  - say: >
-      n2 has promised ballot 1.3. Next, n1 requests votes for blue in ballot 1.1, and n3 for red in ballot 1.3. Who gets
-      ID 1?
+  - say: Next, n1 requests votes for blue in ballot 1.1, and n3 for red in ballot 1.3. Who gets ID 1?
     hint: Is 1.1 lower than the ballot that n2 has promised?
     answers:
       - text: Both clients
@@ -224,12 +217,11 @@ steps:
     for: 1.7 s
     expect: [1 accept from n1 to n2, 1 nack from n2 to n1 sent, never n2 accepts blue]
     explain: >
-      n2 kept its promise and refused blue, so blue has only one vote. And votes cannot stay split as in attempt 3,
-      because a higher ballot can always try again.
+      n2 kept its promise, and refused blue. A split vote is no longer final either: a server can start a higher round.
 
   - say: >
-      In this last case, n1 will collect two different votes: blue from ballot 1.1, and red from ballot 1.2. Which must
-      n1 adopt?
+      n1 starts round 2, with the higher ballot 2.1. It will collect two votes: blue from ballot 1.1, and red from
+      ballot 1.2. Which must n1 adopt?
     start:
       given:
         n1: { accepted: { ballot: 1.1, value: blue } }
@@ -238,7 +230,7 @@ steps:
       commands:
         - { at: 0 s, type: partition, groups: [[n1, n2], [n3]] }
         - { at: 2.1 s, type: propose, node: n1, value: green, slot: 1 }
-    show: [votes, ballots]
+    show: [votes, packets, ballots]
     skip: 2 s
     hint: You can see the vote of n3. Who already has a majority?
     answers:
@@ -250,29 +242,29 @@ steps:
         expect: [n1 accepts red, never two values]
     for: 3.2 s
     explain: >
-      n1 cannot see that red already has a majority. But after a client wins, every higher ballot adopts that client. So if
-      there is a winner, the vote with the highest ballot is for the winner.
+      If blue had won in ballot 1.1, ballot 1.2 would have adopted blue. So only the vote of the highest ballot can be a
+      winner.
 
   - say: >
-      These rules are called Paxos, and their messages have names. In phase 1, “prepare” collects earlier votes, and
-      “promise” answers it. In phase 2, “accept” requests a vote, and “accepted” gives it.
+      These rules are called Paxos. A proposer starts a ballot, acceptors vote, and learners count the votes. Each
+      server has all three roles: run it once more, with n3 down.
     start:
       commands:
         - { at: 0 s, type: crash, node: n3 }
         - { at: 2 s, type: propose, node: n1, value: blue, slot: 1 }
-    show: [votes, chosen, ballots, messages, phases]
+    show: [votes, chosen, packets, ballots]
     skip: 2.1 s
-    for: 2.5 s
+    for: 2.9 s
     expect: [1 promise from n2 to n1, blue chosen, n2 learns blue]
     explain: >
-      A proposer starts a ballot, acceptors vote, and learners count the votes. Each server here has all three roles,
-      and they agreed although n3 is down. That is consensus.
+      The servers agreed, although one is down. That is consensus. The messages of phase 1 are called “prepare” and
+      “promise”, and “accept” requests a vote in phase 2.
 learned: >
-  Consensus means that servers agree on one answer, even when some fail, and this answer (here “blue”) is called the
-  value. Any two majorities share a server, so phase 1 never misses a chosen value.
+  Consensus means that servers agree on one value, such as “blue”, even when some fail. Any two majorities share a
+  server, so phase 1 never misses a chosen value.
 rules:
   - 'Prepare: a proposer takes a new ballot, and collects the earlier votes.'
-  - 'Promise: an acceptor reports its last vote. So that the report stays true, it refuses lower ballots from now on.'
-  - 'Adopt: when a majority has promised, the proposer takes the vote of the highest ballot, or else its own value.'
+  - 'Promise: an acceptor reports its last vote, and refuses lower ballots so that the report stays true.'
+  - 'Adopt: after a majority has promised, the proposer takes the vote of the highest ballot, which may have won. If there is none, it takes its own value.'
   - 'Accept: an acceptor votes for that value, unless it has promised a higher ballot.'
   - 'Learn: a value is chosen when a majority has voted for it in one ballot.'

@@ -8,21 +8,19 @@ network: { latency: 500 ms }
 config: { learnEvery: 2 s }
 steps:
   - say: >
-      These five servers are a cluster. They must agree on a value, even when the network between them breaks. Break it
-      now: drag n5 off the white island.
-    show: [votes, chosen]
+      These five servers are a cluster, and must agree on a value even when the network breaks. A dashed line shows you
+      where to look. Drag n5 off the white island.
+    show: [votes, chosen, packets]
     point: n5
-    hint: Drag until n5 has an island of its own, then let go. By keyboard, press 5 and then I.
+    hint: Drag until n5 has an island of its own, or choose “Isolate” in its menu. By keyboard, press 5 and then I.
     do:
       - { type: partition, groups: [[n1, n2, n3, n4], [n5]] }
     explain: >
       This is called a partition. n5 still runs, but no message goes from one island to another. For the others, it
       looks the same as a crash.
 
-  - say: >
-      Right-click n1, choose “Propose a value”, and enter red. A ring shows the vote of a server. A filled circle shows
-      that the server has learned which value is chosen.
-    show: [votes, chosen, learned, proposals]
+  - say: Right-click n1, choose “Propose a value”, and enter red.
+    show: [votes, chosen, packets, learned, proposals]
     point: n1
     hint: Type red in small letters, and choose “Propose”. By keyboard, press 1 and then P, type red, and press Enter.
     do:
@@ -31,7 +29,7 @@ steps:
     expect: ['n1, n2, n3 and n4 learn red', n5 learns nothing]
     explain: >
       Four servers voted, so red is chosen, and that is final. They did not wait for n5, because it might never come
-      back. Each dot is a message, and a dot that turns into a cross was lost.
+      back. A filled circle with a tick has learned which value is chosen.
 
   - say: Four servers were enough. Now drag n4 onto n5, so that three are on one island and two on the other.
     point: [n4, n5]
@@ -43,7 +41,7 @@ steps:
   - say: >
       Each new choice has a number, like an ID, and is called an instance. Red was chosen in instance 1. Now n4 proposes
       blue in instance 2, which the circles now show: what happens there?
-    show: [votes, chosen, learned, proposals, slots, islands]
+    show: [votes, chosen, packets, learned, proposals, slots, islands]
     point: n4
     commands:
       - { type: propose, node: n4, value: blue }
@@ -61,8 +59,8 @@ steps:
     for: 5 s
     expect: [n4 promises ballot 2.4, 1 promise from n5 to n4, never 1 accept sent]
     explain: >
-      n4 asks again and again, but only n5 answers. A value needs a majority: more than half of all five servers. The
-      line under each island says whether it can choose.
+      n4 asks again and again, but only n5 answers. A value needs a majority: more than half of all five servers. An
+      island with too few is pale, and the line under it says so.
 
   - say: On the other island, n1 proposes green in the same instance. What happens there?
     point: n1
@@ -104,11 +102,13 @@ steps:
     expect:
       - 1 query from n4 to n1
       - n4 learns green in instance 2 after 1 learned from n1 to n4
+      - n5 learns nothing in instance 2
       - at most 2 promises to n4
       - never 1 accept sent
     explain: >
-      There was no new vote. From time to time each server asks another what it has missed, and n1 told n4 about green.
-      A chosen value is final, so one server that has learned it is enough.
+      There was no new vote: from time to time each server asks another what it has missed, and n1 told n4. A chosen
+      value is final, so one server that has learned it is enough. n5 is still empty, and will learn green in the same
+      way.
 
   - say: 'Here is a new cluster. Servers can also crash: right-click n4 and choose “Crash”, then do the same to n5.'
     start: {}
@@ -117,7 +117,7 @@ steps:
     do:
       - { type: crash, node: n4 }
       - { type: crash, node: n5 }
-    explain: A crashed server is “down”. It sends nothing and answers nothing. Nobody is told that it has crashed.
+    explain: A server that is down sends nothing and answers nothing. Nobody is told that it has crashed.
 
   - say: Now n3 has crashed too, and n1 proposes red. n1 and n2 are still up, and can reach each other. Is red chosen?
     point: [n1, n2]

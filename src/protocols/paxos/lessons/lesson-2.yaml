@@ -49,8 +49,8 @@ steps:
     do:
       - { type: partition, groups: [[n1, n2, n3], [n4], [n5]] }
     explain: >
-      Only the promises of n2 and n3 can still arrive. The table marks the other two as unheard: n1 does not get them.
-      The button “Heal” would repair the network, but leave it broken for now.
+      Only the promises of n2 and n3 can still arrive. The table marks the other two as unheard, and they will turn into
+      crosses when they are lost. The button “Heal” would repair the network, but leave it broken for now.
 
   - say: What does n1 do when the promises of n2 and n3 arrive?
     point: [n1, logs]

@@ -131,6 +131,20 @@ it('a node shows its vote, with a ballot only once that is shown', SLOW, async (
   expect(lines()).toEqual(['n2', 'red', expect.stringContaining('1.1')]);
 });
 
+it('a goal that is merely not reached yet gets no notice below the stage, but an obstacle does', SLOW, async () => {
+  const crashes = '{ type: crash, node: n2 }, { type: crash, node: n3 }';
+  const on = await open([
+    `show: votes, commands: [${crashes}, ${PROPOSAL}], do: [{ type: restart, node: n2 }], done: chosen`,
+  ]);
+  await on.run.command({ type: 'restart', node: 2 });
+  await advanceClock(700);
+  expect([useLesson().view!.drift, texts('.lesson-panel .aside')]).toEqual(['partly', []]);
+  await on.run.command({ type: 'crash', node: 2 });
+  await play(on, 1_000_000);
+  await advanceClock(700);
+  expect(texts('.lesson-panel .aside')).toEqual([expect.stringContaining('No island has enough running servers.')]);
+});
+
 it('two chosen values are shown and announced in plain words, whatever is hidden', SLOW, async () => {
   const rival = '{ type: propose, node: n3, value: blue, slot: 1 }';
   const split = '{ type: partition, groups: [[n1, n2], [n3]] }';
@@ -147,15 +161,23 @@ it('two chosen values are shown and announced in plain words, whatever is hidden
 });
 
 it('menus and keys offer only the basic moves, and leaving restores the learner’s layout', SLOW, async () => {
-  const on = await open(['show: []'], 'protocol: paxos', ({ ui }) => {
-    ui.showBelow('diagram');
-    ui.tab = 'checks';
-  });
+  const on = await open(
+    ['show: []', 'do: [{ type: partition, groups: [[n1], [n2, n3]] }]'],
+    'protocol: paxos',
+    ({ ui }) => {
+      ui.showBelow('diagram');
+      ui.tab = 'checks';
+    },
+  );
   expect(texts('.lesson-bar h1')).toEqual(['Own']);
-  for (const key of ['2', 'l', 'w', 's', 'v', 'k', 'h', 'q', 'y', 'p', ',', 'F5', 'Escape']) press(key);
+  for (const key of ['2', 'l', 'w', 's', 'v', 'k', 'h', 'q', 'i', 'y', 'p', ',', 'F5', 'Escape']) press(key);
   await play(on, 0);
   expect([on.ui.dialog, on.ui.presenting, on.run.past, on.run.world!.byHand]).toEqual([null, false, null, false]);
   expect(on.ui.toasts.map(({ detail }) => detail)).toEqual([expect.stringContaining('Leave the lesson')]);
+  node(2).click();
+  await settled();
+  expect(texts('.node-action')).toEqual(['Crash', 'Menu']);
+  await go(1);
   node(2).click();
   await settled();
   expect(texts('.node-action')).toEqual(['Crash', 'Isolate', 'Menu']);

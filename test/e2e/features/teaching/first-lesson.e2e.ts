@@ -4,15 +4,19 @@ import { expect, test } from '../../fixtures.ts';
 const WORDS_MAX = 60;
 /** Each of these words is first in sight at the step that explains it. */
 const INTRODUCED_AT = {
+  down: 2,
+  dots: 5,
   majority: 5,
   phase: 9,
   adopt: 9,
   ballot: 11,
+  round: 11,
   promis: 11,
   paxos: 14,
   acceptor: 14,
   propos: 14,
   cluster: 15,
+  quorum: 15,
   instance: 15,
 };
 
@@ -44,7 +48,7 @@ test('lesson 0 derives Paxos in few words, and leads to lesson 1 @slow', async (
   /** What the learner does in each step, and what the window then says. */
   const steps: readonly (readonly [() => Promise<unknown>, string])[] = [
     [() => run('Run it'), 'Blue is chosen'],
-    [() => person.crash(1), 'Now no client gets an ID'],
+    [() => person.crash(1), 'n1 is down'],
     [() => person.dragOffIsland(3), 'n3 still runs'],
     [() => run('Both clients'), 'both blue and red'],
     [() => run('Only blue'), 'That is right'],

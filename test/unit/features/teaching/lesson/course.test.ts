@@ -22,9 +22,8 @@ describe.each(Object.entries(lessonTexts))('%s', (name, text) => {
 
   it('the lesson has pointers, hints and explanations in every step, and a reply to every wrong prediction', () => {
     expect(steps.length).toBeGreaterThanOrEqual(10);
-    // Beside a beginner's first votes, a pointer looks like one more ring. So lesson 0 points only where to act.
-    const isPointedRightly = ({ kind, point }: RehearsedStep) =>
-      point.length > 0 === (name !== 'lesson-0' || kind === 'action');
+    // Beside a beginner's first votes, a pointer looks like one more ring. So lesson 0 has none.
+    const isPointedRightly = ({ point }: RehearsedStep) => point.length > 0 === (name !== 'lesson-0');
     expect(steps.filter((step) => !isPointedRightly(step)).map(({ say }) => say)).toEqual([]);
     const lacking = steps.filter(
       ({ kind, hint, explain, answers }) =>

@@ -43,12 +43,7 @@ async function outcomeOf(text: string, step: number, moves: readonly Move[]): Pr
 it.each<[string, number, Move[], string | RegExp]>([
   ['lesson-1', 9, [restart(3), restart(4), 30], 'solved'],
   ['lesson-1', 9, [restart(4), crash(1), restart(5), propose(2, 'blue'), 30], 'solved'],
-  [
-    'lesson-1',
-    9,
-    [10],
-    'You have not yet reached the goal “a value chosen”. No island has enough running servers for a quorum.',
-  ],
+  ['lesson-1', 9, [10], 'You have not yet reached the goal “a value chosen”. No island has enough running servers.'],
   [
     'lesson-1',
     9,
@@ -103,7 +98,7 @@ it.each<[string, number, Move[], string | RegExp]>([
     'lesson-8',
     9,
     [5],
-    'You have not yet reached the goal “entry 2 of term 1 committed”. No island has enough running servers for a quorum.',
+    'You have not yet reached the goal “entry 2 of term 1 committed”. No island has enough running servers.',
   ],
   ['lesson-8', 9, [split([1, 3, C1], [2, 4, 5]), 3, elect(5), 10], /^reset: Entry 2 of term 2 is committed, and/],
   ['lesson-10', 7, [crash(3), restart(1), 20], 'solved'],
@@ -133,7 +128,7 @@ it.each<[string, Move[], RegExp]>([
   [
     'lesson-13',
     [{ type: 'retire', node: 3, replace: false, cancel: false }, 10],
-    /^You have not yet reached the goal “n3 leaves”\. No island has enough running servers for a quorum\.$/,
+    /^You have not yet reached the goal “n3 leaves”\. No island has enough running servers\.$/,
   ],
   ['lesson-13', [split([1, 2, 3, 4, C1]), 10], /^You have not yet reached the goal “n3 leaves”\.$/],
   ['lesson-14', [{ type: 'network', settings: { latency: { min: 5000, max: 5000 } } }, 10], /^solved$/],
