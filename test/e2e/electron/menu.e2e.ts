@@ -25,6 +25,6 @@ test('the menu bar offers no way out of a challenge that can only be solved By h
     );
   await synod.request('learn:open', { name: 'overwrite-by-hand' });
   await expect.poll(disabled).toEqual(expect.arrayContaining(['Play or Pause', 'By Hand, or Let It Run']));
-  await synod.request('session:new', { seed: 1 });
+  await synod.request('session:new', { nodes: 3, seed: 1 });
   await expect.poll(disabled).toEqual([]);
 });

@@ -79,7 +79,7 @@ it('a protocol without phase 1 has no column for it, for the eye or the keyboard
   one('[role="grid"]').dispatchEvent(new FocusEvent('focus'));
   expect([await press('ArrowLeft'), await press('ArrowLeft')]).toEqual([
     expect.stringMatching(/^Phase 2: .* n3 proposes "red"/),
-    expect.stringMatching(/^Phase 2: n1 accepted "blue"/),
+    expect.stringMatching(/^Phase 2: n2 accepted "blue"/),
   ]);
 });
 
