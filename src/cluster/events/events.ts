@@ -31,9 +31,6 @@ export type EndPoint = (typeof endPoints)[number];
 export const restartDisks = ['kept', 'last-lost', 'last-torn', 'erased'] as const;
 export type RestartDisk = (typeof restartDisks)[number];
 
-/** The prefix of a crash's error when the node could not save. */
-export const DISK_FULL = 'its disk is full';
-
 export type DiskAtStart = 'new' | RestartDisk;
 
 export type { LossCause };

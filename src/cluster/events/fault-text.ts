@@ -10,6 +10,7 @@ import type { LostSaves } from '../disk/saves.ts';
 import { serversAmong, type Bridge } from '../network/bridges.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
 import type { Direction } from '../network/topology.ts';
+import { isDiskFull } from './crash-text.ts';
 import type { DiskAtStart, RunEvent } from './events.ts';
 
 type EventOf<Type> = Extract<RunEvent, { type: Type }>;
@@ -46,7 +47,7 @@ export const nodeChanges = {
 
 /** The error of a full disk lists its records. Any other may be a program's own text. */
 export function errorText(error: string): string {
-  return error.endsWith(' could not be saved') ? plainText(error) : withoutTrace(error);
+  return isDiskFull(error) ? plainText(error) : withoutTrace(error);
 }
 
 /** The sentence of the log: `n2 restarted with its disk intact`. */

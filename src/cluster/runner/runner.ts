@@ -31,11 +31,11 @@ import {
   type NodeOutput,
 } from '../scheduler/batch.ts';
 import { checksumOf } from '../scheduler/checksum.ts';
-import { DISK_FULL, type CrashPoint } from '../events/events.ts';
+import { type CrashPoint } from '../events/events.ts';
 import { ENGINE_STEP_RULES } from '#protocols/kit/engine.ts';
 import type { StandingReader } from '#protocols/kit/trace.ts';
 import { mutantEntries, watchedStep, type Departure } from '#protocols/kit/mutants/departure.ts';
-import { errorText, unsavedText } from './crash-text.ts';
+import { diskFullText, errorText } from '../events/crash-text.ts';
 import { EffectWriter } from './effects.ts';
 import { Inputs, type PendingInput } from './inputs.ts';
 import { Timers, type Timer } from './timers.ts';
@@ -46,6 +46,8 @@ import type { RunnerData, SuspendedStep } from './data.ts';
 import { isSteady, SyncQueue } from './sync-queue.ts';
 import { textsOf, UNWATCHED, writeReport } from './report.ts';
 import { SystemFailure } from '#util/system-failure.ts';
+import { hostNotes } from '#protocols/kit/sentences/notes.ts';
+import { writeSentence } from '#protocols/kit/sentences/table.ts';
 
 interface RunnerOptions {
   readonly protocol: AnyProtocol;
@@ -340,7 +342,7 @@ export class NodeRunner {
       case 'fire':
         if (!this.timers.delete(input.name) && input.name !== this.protocol.outputTimer) {
           this.beginStep(STEP_UNFIRED, at);
-          return this.writer.write({ type: 'note', text: `has no timer ${input.name} to fire` });
+          return this.writer.write({ type: 'note', text: writeSentence(hostNotes, 'no-timer', { timer: input.name }) });
         }
         this.beginStep(STEP_FIRED, at);
         this.writer.out.text(input.name);
@@ -428,8 +430,7 @@ export class NodeRunner {
           if (!this.waitsForBackend(effect)) this.write(effect);
           continue;
         }
-        if (this.conditions.diskFull)
-          return this.crash('now', `${DISK_FULL}: ${unsavedText(this.protocol, effect.records)}`);
+        if (this.conditions.diskFull) return this.crash('now', diskFullText(this.protocol, effect.records));
         if (queues) {
           this.enqueue(effect.records);
           hasQueued = true;

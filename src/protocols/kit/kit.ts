@@ -7,6 +7,7 @@ import type { AnyProtocol } from './protocol.ts';
 import type { Timing } from './timing.ts';
 import type { GivenKit } from './given.ts';
 import type { HandKit } from './trace.ts';
+import type { Forms } from './sentences/table.ts';
 import type { SeparateRoles } from './separate-roles.ts';
 import type { RealSystem } from './system.ts';
 
@@ -26,6 +27,8 @@ export interface Kit {
   readonly face: Face;
   /** Words a node's steps for its log. @default names the messages, and describes them as the machine does */
   readonly narrator?: Narrator;
+  /** The notes that its nodes write. @default a note is shown as it was stored */
+  readonly notes?: Forms;
   /** Returns the servers' settings for a preset of timers. @default presets change none */
   readonly timers?: (timing: Timing) => { readonly [field: string]: number };
   /** The settings of a run without a file, where they are not the defaults that a scenario gets. @default none */

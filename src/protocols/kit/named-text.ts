@@ -4,8 +4,8 @@
  */
 import { lazy } from '#util/lazy.ts';
 import { shownNames } from '#util/names.ts';
+import { QUOTED } from './sentences/template.ts';
 
-const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
 const OPERAND = String.raw`(?:${QUOTED}|[\p{L}\p{N}._-]+)`;
 /** Values and keys: they are quoted, or have their place in an operation or its result (src/protocols/log-service/operation.ts). */
 const USERS_TEXT = [

@@ -1,6 +1,6 @@
 /**
- * Words a text that a node or a check has recorded, for a person to read. Such a text is digested, and cannot change, so
- * the numbers of sessions and disks are taken out only here.
+ * Words a stored reply, violation or crash for a person to read. Such a text is digested, and cannot change. Any of them
+ * can quote a request, a member or a record, so the numbers of sessions and disks are taken out only here.
  */
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { namedText } from './named-text.ts';
@@ -17,11 +17,8 @@ const BOOKKEEPING: Rewordings = [
   [RegExp(`${REQUEST}(?= was given| already had| had been given)`, 'g'), '$1'],
   [RegExp(REQUEST, 'g'), 'a request of $1'],
   [/\b(n\d+)@\d+/g, '$1 (new disk)'],
-  [/ for operation \d+ of session \d+: no answer by way of /, ' again: no answer by way of '],
   [/\boperation \d+ of this session was over before operation \d+/, 'the client has already made a later request'],
   [/\ba disk (?:of incarnation|from start) \d+(?:, a member’s|, of a member)?/, 'the record of its new disk'],
-  // A follower that is cut off cannot tell whether the other has led.
-  [/\b(n\d+) did not lead in time/, 'it could not join $1 in time'],
 ];
 
 function plainValue(quoted: string): string {

@@ -18,6 +18,9 @@ import { describeChange } from './log-request.ts';
 import type { MemberMessage } from './members/messages.ts';
 import type { ClientMessage } from './messages/client-messages.ts';
 import { describeOperation, describeResult, isUserSession } from './operation.ts';
+import { sentenceText } from '../kit/sentences/notes.ts';
+import { PRESENT } from '../kit/sentences/table.ts';
+import { redirectReasons } from './sentences.ts';
 
 type ServiceMessage = ClientMessage | MemberMessage;
 type Typed = { readonly type: string };
@@ -105,11 +108,7 @@ function sendText(node: NodeId, to: string, message: ServiceMessage, whyAnswered
   }
 }
 
-/** A server cannot tell that nobody leads: a leader may be out of its reach. */
-const whyText = (why: string): string =>
-  plainText(why)
-    .replace(/^this server/, 'it')
-    .replace(/^(?:no server|nobody) leads$/, 'it knows of no leader');
+const whyText = (why: string): string => sentenceText(redirectReasons, why, PRESENT);
 
 function resultText(result: Parameters<typeof describeResult>[0]): string {
   if (result.type === 'refused') return `refused: ${plainText(result.why)}`;

@@ -7,11 +7,13 @@ import { multipaxosHand } from './hand/hand.ts';
 import { multipaxosMutants } from './mutants/mutants.ts';
 import { corrections } from './machine/legacy.ts';
 import { multipaxosStories } from './stories/stories.ts';
+import { multiPaxosNotes } from './machine/sentences.ts';
 
 export const multipaxosKit: Kit = {
   machine: multipaxos,
   face: multipaxosFace,
   narrator: multipaxosNarrator,
+  notes: multiPaxosNotes,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     heartbeat,
     electionMin: timeout,

@@ -36,6 +36,8 @@ import type { PaxosReplica } from '../paxos-family/view.ts';
 import type { Accept, MultiPaxosMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './machine/timers.ts';
+import { notesIn } from '../kit/sentences/notes.ts';
+import { multiPaxosNotes } from './machine/sentences.ts';
 
 type Step = NodeStep<MultiPaxosMessage>;
 
@@ -75,6 +77,12 @@ function roleAfter(step: Step, before: string): string {
 const isLate = (before: Known, { ballot }: { readonly ballot: Ballot }): boolean =>
   before.ballot !== undefined && (before.role === 'follower' || !sameBallot(ballot, before.ballot));
 
+/** Whether a note says why the server stops leading or campaigning. */
+const saysWhyItStops = (step: Step): boolean =>
+  notesIn(multiPaxosNotes, step).some(
+    ({ code }) => code === 'overtaken' || code === 'timed-out' || code === 'no-quorum' || code === 'removed',
+  );
+
 function received(step: Step, { who, before }: Wording<Known>): string[] {
   return [
     ...alike(
@@ -91,7 +99,7 @@ function received(step: Step, { who, before }: Wording<Known>): string[] {
       ({ ballot, slot }) => `for slot ${slot} in ${formatBallot(ballot)}`,
       (about, from, first) => has(answerNoun('vote', isLate(before, first)), about, from, who),
     ),
-    hasFired(step, ELECTION) && effectsOf(step, 'note').length === 0 ? 'times out' : '',
+    hasFired(step, ELECTION) && !saysWhyItStops(step) ? 'times out' : '',
   ];
 }
 
@@ -170,7 +178,7 @@ function tell(step: Step, wording: Wording): string[] {
     ...leads.map(({ on, rank }) =>
       on
         ? `becomes leader in ballot ${formatBallot(rank)}`
-        : notes.length > 0
+        : saysWhyItStops(step)
           ? ''
           : `stops leading in ballot ${formatBallot(rank)}`,
     ),

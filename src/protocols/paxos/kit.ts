@@ -6,12 +6,14 @@ import { paxosHand } from './hand/hand.ts';
 import { paxos } from './machine/paxos.ts';
 import { paxosMutants } from './mutants/mutants.ts';
 import { paxosStories } from './stories/stories.ts';
+import { paxosNotes } from './machine/sentences.ts';
 
 export const paxosKit: Kit = {
   machine: paxos,
   aliases: ['single-decree Paxos', 'basic Paxos'],
   face: paxosFace,
   narrator: paxosNarrator,
+  notes: paxosNotes,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     retryAfter,
     backoffMin: heartbeat,

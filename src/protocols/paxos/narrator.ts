@@ -16,24 +16,25 @@ import {
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
 import { nameOf, type NodeView } from '../kit/protocol.ts';
-import { compareBallots, formatBallot, isBallot, type Ballot } from '../paxos-family/ballot.ts';
+import { notesIn } from '../kit/sentences/notes.ts';
+import { readSentence, type Sentence } from '../kit/sentences/table.ts';
+import { compareBallots, formatBallot, isBallot, sameBallot, type Ballot } from '../paxos-family/ballot.ts';
 import { answerNoun, instanceActivities, promisesHeard, refusalsHeard } from '../paxos-family/narration.ts';
 import type { PaxosRole, PaxosSlot } from '../paxos-family/view.ts';
 import { latencyText } from '#util/format.ts';
 import { quote, type Accepted, type PaxosMessage, type Promised } from './machine/messages.ts';
 import { RETRY } from './machine/proposer.ts';
+import { paxosNotes } from './machine/sentences.ts';
 import { readRecord } from './machine/state.ts';
 
 type Step = NodeStep<PaxosMessage>;
+type PaxosNote = Sentence<typeof paxosNotes>;
 
 /** What a node's earlier steps have shown of one instance. */
 interface Standing {
   readonly slot: number;
   readonly wanted?: string;
   readonly ballot?: Ballot;
-  /** Whether that ballot has reached phase 2. */
-  readonly isAsking?: boolean;
-  readonly promised?: Ballot;
   /** The value of a vote that promised nothing, as in a protocol without phase 1. */
   readonly bareVote?: string | undefined;
   /** The latest ballot that the node has given up, and the latest that it has given up for lack of time. */
@@ -85,7 +86,8 @@ function slotOf(step: Step): number {
   return message === undefined || message.type === 'query' ? retriedInstance(step) : message.instance;
 }
 
-const hasNote = (step: Step): boolean => effectsOf(step, 'note').length > 0;
+const hasNote = (step: Step, code: PaxosNote['code']): boolean =>
+  notesIn(paxosNotes, step).some((note) => note.code === code);
 const wantedIn = ({ input }: Step): string | undefined =>
   input.type === 'request' && input.request.type === 'propose'
     ? (input.request as { value?: string }).value
@@ -101,11 +103,10 @@ function instancesAfter(step: Step, before: Known): readonly Standing[] {
   const wanted = step.replies.length === 0 ? wantedIn(step) : undefined;
   const { ballot } = standingIn(before, slot);
   const news = {
-    ...(ballot && isOvertaken(step) && { givenUp: ballot }),
-    ...(ballot && timesOut(step) && { givenUp: ballot, timedOut: ballot }),
+    ...(ballot && hasNote(step, 'overtaken') && { givenUp: ballot }),
+    ...(ballot && hasNote(step, 'timed-out') && { givenUp: ballot, timedOut: ballot }),
     ...(wanted !== undefined && { wanted }),
-    ...(asked && 'ballot' in asked && { ballot: asked.ballot, isAsking: asked.type === 'accept' }),
-    ...(saved && { promised: saved.slot.promised }),
+    ...(asked && 'ballot' in asked && { ballot: asked.ballot }),
     ...(saved && !isBallot(saved.slot.promised) && { bareVote: saved.slot.acceptedValue }),
   };
   const isOver = (one: Standing) => step.replies.some((reply) => reply.ok && reply.slot === one.slot);
@@ -115,14 +116,6 @@ function instancesAfter(step: Step, before: Known): readonly Standing[] {
   const oldest = all.find((one) => one.wanted === undefined) ?? all[0];
   return all.length > REMEMBERED_MAX ? all.filter((one) => one !== oldest) : all;
 }
-
-/** A proposer that is overtaken notes it, whether a nack tells it or its own acceptor. */
-function isOvertaken(step: Step): boolean {
-  return hasNote(step) && (messageIn(step)?.type === 'nack' || (roleOf(step) === 'acceptor' && step.saved.length > 0));
-}
-
-/** The runner also notes a timer that does not exist, but no ballot follows that. */
-const timesOut = (step: Step): boolean => retriedInstance(step) > 0 && hasNote(step) && step.saved.length > 0;
 
 const isUpTo = (ballot: Ballot, last: Ballot | undefined): boolean =>
   ballot.node === last?.node && compareBallots(ballot, last) <= 0;
@@ -138,7 +131,7 @@ function isLate(step: Step, before: Known, answer: Promised | Accepted): boolean
 
 function settles(step: Step): string[] {
   return [
-    ...(retriedInstance(step) > 0 && hasNote(step) ? [`promises ${retriedInstance(step)} `] : []),
+    ...(retriedInstance(step) > 0 && hasNote(step, 'timed-out') ? [`promises ${retriedInstance(step)} `] : []),
     ...sentOf(step, 'accept').map(({ message }) => topic('promises', message.instance, message.ballot)),
     ...effectsOf(step, 'chosen').map(({ slot, rank }) => topic('votes', slot, rank)),
     ...heardOf(step, 'nack').map(({ message }) => topic('refusals', message.instance, message.ballot)),
@@ -149,7 +142,7 @@ function ends(step: Step): string[] {
   const instance = slotOf(step);
   return [
     ...(messageIn(step)?.type === 'learned' ? step.replies.map(({ slot }) => `promises ${slot} `) : []),
-    ...(isOvertaken(step) ? [`promises ${instance} `, `refusals ${instance} `] : []),
+    ...(hasNote(step, 'overtaken') ? [`promises ${instance} `, `refusals ${instance} `] : []),
     ...effectsOf(step, 'chosen').flatMap(({ slot }) =>
       ['promises', 'votes', 'refusals'].map((what) => `${what} ${slot} `),
     ),
@@ -254,44 +247,48 @@ function answers(step: Step, { before }: Wording<Known>): string[] {
   });
 }
 
-/** Says what the step's note says. The note itself is in the past tense, and in the words of the run's engine. */
-function remark(step: Step, { before, notes }: Wording<Known>): string {
-  const [input, [asked]] = [messageIn(step), sentOf(step, 'accept')];
-  if (!hasNote(step)) return '';
-  const { wanted, ballot, isAsking, promised } = standingIn(before, asked?.message.instance ?? slotOf(step));
-  if (asked !== undefined) {
-    const [highest] = heardOf(step, 'promise')
-      .filter(({ message }) => isBallot(message.acceptedBallot) && message.acceptedValue === asked.message.value)
-      .sort((a, b) => compareBallots(b.message.acceptedBallot, a.message.acceptedBallot));
-    const why = highest
-      ? `${highest.from === step.node ? 'it' : nameOf(highest.from)} voted for it in ${formatBallot(highest.message.acceptedBallot)}`
-      : 'a promise reported it';
-    return `has to propose ${quote(asked.message.value)}${wanted === undefined ? '' : `, not its own ${quote(wanted)}`}: ${why}`;
+/** Words a note to fit its line, which names the instance. Returns `null` if the note's own words will do. */
+function remark(step: Step, note: PaxosNote | null): string | null {
+  switch (note?.code) {
+    case 'adopted': {
+      const { value, wanted, reported } = note;
+      const voter = heardOf(step, 'promise').find(
+        ({ message }) => sameBallot(message.acceptedBallot, reported) && message.acceptedValue === value,
+      )?.from;
+      const why =
+        voter === undefined
+          ? 'a promise reported it'
+          : `${voter === step.node ? 'it' : nameOf(voter)} voted for it in ${formatBallot(reported)}`;
+      return `has to propose ${quote(value)}, not its own ${quote(wanted)}: ${why}`;
+    }
+    case 'timed-out':
+      return heardOf(step, 'promise').length > 0
+        ? 'times out'
+        : `times out waiting for ${note.answers} for ${formatBallot(note.ballot)}`;
+    case 'overtaken': {
+      const retry = `retries ${note.pauseMs ? `in ${latencyText(note.pauseMs * 1000)}` : 'at once'}`;
+      if (messageIn(step)?.type === 'nack') return `gives up ${formatBallot(note.ballot)}; ${retry}`;
+      return `as proposer, gives up ${formatBallot(note.ballot)}, overtaken by ${formatBallot(note.by)}; ${retry}`;
+    }
+    case 'ignored':
+      return `ignores ${note.type} ${formatBallot(note.ballot)}: it has promised ${formatBallot(note.promised ?? note.ballot)}`;
+    default:
+      return null;
   }
-  if (input === undefined || !('ballot' in input)) {
-    // The runner notes it when a timer that is fired by hand does not exist.
-    if (step.input.type !== 'timer') return notes.join('; ');
-    if (heardOf(step, 'promise').length > 0 || ballot === undefined) return 'times out';
-    return `times out waiting for ${isAsking ? 'votes' : 'promises'} for ${formatBallot(ballot)}`;
-  }
-  const pause = Math.round((step.timers.at(-1)?.after ?? 0) / 1000) * 1000;
-  const retry = `retries ${pause === 0 ? 'at once' : `in ${latencyText(pause)}`}`;
-  if (input.type === 'nack') return `gives up ${formatBallot(input.ballot)}; ${retry}`;
-  const rank = formatBallot(input.ballot);
-  if (isOvertaken(step))
-    return `as proposer, gives up ${ballot ? formatBallot(ballot) : 'its ballot'}, overtaken by ${rank}; ${retry}`;
-  return `ignores ${input.type} ${rank}: it has promised ${promised ? formatBallot(promised) : 'at least that'}`;
 }
 
 function tell(step: Step, wording: Wording<Known>): string[] {
   const isAfterwards = roleOf(step) === 'acceptor' && step.saved.length > 0;
+  const remarks = effectsOf(step, 'note').map(
+    ({ text }, at) => remark(step, readSentence(paxosNotes, text)) ?? wording.notes[at]!,
+  );
   return [
     ...received(step, wording),
     ...effectsOf(step, 'patience').map(({ timeout }) => `now waits at least ${latencyText(timeout)} for answers`),
-    isAfterwards ? '' : remark(step, wording),
+    ...(isAfterwards ? [] : remarks),
     ...savedOnly(step),
     ...sends(step, wording),
-    isAfterwards ? remark(step, wording) : '',
+    ...(isAfterwards ? remarks : []),
     ...decisions(step, wording),
     ...answers(step, wording),
   ];
@@ -333,9 +330,7 @@ function lateActivity(step: Step, before: Known): Activity[] {
 }
 
 function activities(step: Step, { before }: Wording<Known>): Activity[] {
-  const [slot, input, learned] = [slotOf(step), messageIn(step), effectsOf(step, 'chosen')];
-  const ballot = input?.type === 'nack' ? input.ballot : standingIn(before, slot).ballot;
-  const givesUp = ['up', ballot ? formatBallot(ballot) : 'its ballot'];
+  const [slot, learned] = [slotOf(step), effectsOf(step, 'chosen')];
   const slots = learned.map((one) => one.slot);
   return [
     ...step.sent.flatMap(({ message }) => sentActivity(step, message)),
@@ -343,9 +338,16 @@ function activities(step: Step, { before }: Wording<Known>): Activity[] {
     ...effectsOf(step, 'patience').map(({ timeout }) =>
       activity('learn', ['to wait', latencyText(timeout)], { slot, role: 'proposer' }),
     ),
-    ...(isOvertaken(step)
-      ? [activity('give', givesUp, { slot, role: 'proposer', tryOf: step.node, isSetback: true })]
-      : []),
+    ...notesIn(paxosNotes, step).flatMap((note) =>
+      note.code === 'overtaken'
+        ? activity('give', ['up', formatBallot(note.ballot)], {
+            slot,
+            role: 'proposer',
+            tryOf: step.node,
+            isSetback: true,
+          })
+        : [],
+    ),
     ...(learned.length > 1
       ? [activity('learn', [slotsText(slots, INSTANCES)])]
       : learned.map(instanceActivities.learned)),

@@ -8,11 +8,13 @@ import { raftHand } from './hand/hand.ts';
 import { raftMutants } from './mutants/mutants.ts';
 import { raftStories } from './stories/stories.ts';
 import { etcd } from './etcd.ts';
+import { raftNotes } from './machine/sentences.ts';
 
 export const raftKit: Kit = {
   machine: raft,
   face: raftFace,
   narrator: raftNarrator,
+  notes: raftNotes,
   timers: ({ heartbeat, timeout, retryAfter }) => ({
     heartbeat,
     electionMin: timeout,

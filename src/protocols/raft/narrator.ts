@@ -32,6 +32,8 @@ import type { Append, PreVote, RaftMessage, Refuse } from './machine/messages.ts
 import { readRecord, TERM } from './machine/records.ts';
 import { ELECTION, RETRY } from './machine/timers.ts';
 import type { RaftReplica } from './machine/view.ts';
+import { notesIn } from '../kit/sentences/notes.ts';
+import { raftNotes } from './machine/sentences.ts';
 
 type Step = NodeStep<RaftMessage>;
 
@@ -218,11 +220,14 @@ function tell(step: Step, wording: Wording<Known>): string[] {
   const { who, before, notes, laterNotes } = wording;
   const leads = effectsOf(step, 'lead');
   const isLogged = entriesIn(step).length > 0;
+  const saysWhyItStops = notesIn(raftNotes, step).some(
+    ({ code }) => code === 'overtaken' || code === 'no-quorum' || code === 'removed',
+  );
   return [
     serviceInput(step, isLogged),
     ...received(step, wording),
     ...notes,
-    ...leads.map(({ on, rank }) => (on || notes.length > 0 ? '' : `stops leading term ${rank.round}`)),
+    ...leads.map(({ on, rank }) => (on || saysWhyItStops ? '' : `stops leading term ${rank.round}`)),
     ...saves(step, wording),
     ...leads.map(({ on, rank }) => (on ? `becomes leader of term ${rank.round}` : '')),
     appends(step, wording),

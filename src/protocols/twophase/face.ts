@@ -16,6 +16,7 @@ import { haveStatus, headCount } from '../kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '../kit/protocol.ts';
 import { namesOf } from '../kit/rules/rules.ts';
 import { rules, waitText, type TwoPhaseMessage, type TwoPhaseSlot } from './machine.ts';
+import { decision } from './sentences.ts';
 
 const at = (slot: SlotView | undefined): TwoPhaseSlot | undefined => slot as TwoPhaseSlot | undefined;
 const fact = (text: string, what = ''): LabelledValue => ({ what, rank: null, text });
@@ -135,10 +136,8 @@ function pendingProposal({ servers }: FaceCluster, slot: SlotView): PendingPropo
 }
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
-  return {
-    value: decided.slice(decided.indexOf(' ') + 1),
-    fate: decided.startsWith('commit') ? 'committed' : 'aborted',
-  };
+  const read = decision.read(decided);
+  return { value: read?.value ?? decided, fate: read?.outcome === 'commit' ? 'committed' : 'aborted' };
 }
 
 const allSaid = phrase('sent', ({ kind }) => `Every participant said ${kind}.`);

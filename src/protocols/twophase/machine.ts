@@ -10,6 +10,7 @@ import { defineSettings } from '../kit/config/table.ts';
 import { NODES_MAX, nameOf, type MessageKind, type NodeId, type SlotView } from '../kit/protocol.ts';
 import { namesOf, protocolFromRules, type Rules } from '../kit/rules/rules.ts';
 import type { Turn } from '../kit/rules/turn.ts';
+import { decision } from './sentences.ts';
 
 type Outcome = 'commit' | 'abort';
 
@@ -87,7 +88,7 @@ function end(server: Server, stage: Outcome, value: string): void {
   assert(!isOver(server.known), 'an outcome is final');
   const missing = server.node === server.nodes[0] ? server.nodes.slice(1) : [];
   server.save({ value, stage, missing });
-  server.decide(`${stage} ${value}`);
+  server.decide(decision.write({ outcome: stage, value }));
   server.cancelTimer();
   server.send(missing, { type: stage, slot: server.slot, value });
   if (missing.length > 0) server.setTimer();
@@ -184,7 +185,7 @@ export const rules: Rules<TwoPhaseTransaction, TwoPhaseMessage> = {
   propose,
   onMessage,
   onTimer,
-  decided: (known) => (isOver(known) ? `${known.stage} ${known.value}` : null),
+  decided: (known) => (isOver(known) ? decision.write({ outcome: known.stage as Outcome, value: known.value }) : null),
   waitText: (known, nodes) => waitText(known, nodes[0]!),
   describe: ({ slot, value }) => `"${value}" (transaction ${slot})`,
 };

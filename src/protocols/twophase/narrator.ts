@@ -12,6 +12,7 @@ import {
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
 import type { TwoPhaseMessage, TwoPhaseTransaction } from './machine.ts';
+import { decision } from './sentences.ts';
 
 type Step = NodeStep<TwoPhaseMessage>;
 
@@ -52,11 +53,10 @@ function tell(step: Step, { who }: Wording): string[] {
       (_, from) => words(who(from)),
     );
   const decided = effectsOf(step, 'decided').map(({ slot, value }) => {
-    const [outcome, ...words] = value.split(' ');
-    const what = `${outcome}s ${JSON.stringify(words.join(' '))}`;
+    const { outcome, value: proposed } = decision.read(value)!;
     return input.type === 'start'
       ? `recalls that it ${outcome === 'commit' ? 'committed' : 'aborted'} transaction ${slot}`
-      : what;
+      : `${outcome}s ${JSON.stringify(proposed)}`;
   });
   const [saved] = step.saved.map(({ value }) => value as unknown as TwoPhaseTransaction);
   const isUntold =
@@ -96,7 +96,7 @@ function activities(step: Step): Activity[] {
   });
   if (sent.length > 0 || step.input.type === 'start') return sent;
   return effectsOf(step, 'decided').map(({ slot, value }) =>
-    activity(value.split(' ', 1)[0]!, [{ slot, value, rank: null }], { slot }),
+    activity(decision.read(value)!.outcome, [{ slot, value, rank: null }], { slot }),
   );
 }
 

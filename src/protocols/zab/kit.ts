@@ -7,12 +7,14 @@ import { zab } from './machine/zab.ts';
 import { zabMutants } from './mutants/mutants.ts';
 import { zabStories } from './stories/stories.ts';
 import { zookeeper } from './zookeeper.ts';
+import { zabNotes } from './machine/sentences.ts';
 
 export const zabKit: Kit = {
   machine: zab,
   aliases: ['ZooKeeper', 'ZooKeeper Atomic Broadcast'],
   face: zabFace,
   narrator: zabNarrator,
+  notes: zabNotes,
   timers: ({ heartbeat, timeout, electionWait, retryAfter }) => ({
     heartbeat,
     syncLimit: timeout,

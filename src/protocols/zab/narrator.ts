@@ -16,6 +16,7 @@ import {
   type Wording,
 } from '../kit/face/narrator.ts';
 import { namedText } from '../kit/named-text.ts';
+import { notesIn } from '../kit/sentences/notes.ts';
 import { nameOf, type NodeId } from '../kit/protocol.ts';
 import {
   entriesText,
@@ -29,6 +30,7 @@ import {
 import { commitClauses, copiesCommitted, copiesTopic, logState } from '../log-family/narration.ts';
 import type { Choice, Vote, ZabMessage } from './machine/messages.ts';
 import { readRecord } from './machine/records.ts';
+import { electionNotes } from './machine/sentences.ts';
 import { FINALIZE, VOTE } from './machine/timers.ts';
 import type { ZabReplica } from './machine/view.ts';
 import { zxidText } from './machine/zxid.ts';
@@ -50,10 +52,11 @@ function endsElection(step: Step): boolean {
   return hasCancelled(step, VOTE);
 }
 
+const looksAgain = (step: Step): boolean => notesIn(electionNotes, step).length > 0;
+
 function roleAfter(step: Step, before: string): string {
   if (endsElection(step)) return sentOf(step, 'follower-info').length > 0 ? 'following' : 'leading';
-  const looks = effectsOf(step, 'note').some(({ text }) => text.startsWith('looks for a leader'));
-  if (looks || step.input.type === 'start') return 'looking';
+  if (looksAgain(step) || step.input.type === 'start') return 'looking';
   return roleShown(step, before, (message) => {
     if (message.type === 'vote') return message.mode;
     return OF_FOLLOWERS.includes(message.type) ? 'following' : OF_LEADERS.includes(message.type) ? 'leading' : '';
@@ -61,7 +64,6 @@ function roleAfter(step: Step, before: string): string {
 }
 
 const isElected = (step: Step): boolean => endsElection(step) && sentOf(step, 'follower-info').length === 0;
-const looksAgain = (step: Step, { notes }: Wording): boolean => notes.length > 0 && roleAfter(step, '') === 'looking';
 
 function credentials({ current, last }: Choice): string {
   return `epoch ${current}, ${last.epoch === 0 ? 'empty history' : `last zxid ${zxidText(last)}`}`;
@@ -184,7 +186,7 @@ function broadcasts(step: Step, { who }: Wording): string[] {
 function tell(step: Step, wording: Wording): string[] {
   const { who } = wording;
   // The line's opening says which connection broke, so the note need not repeat it.
-  const notes = step.input.type === 'broken' && looksAgain(step, wording) ? ['looks for a leader'] : wording.notes;
+  const notes = step.input.type === 'broken' && looksAgain(step) ? ['looks for a leader'] : wording.notes;
   const votes = step.sent.filter(({ message }) => message.type === 'vote');
   const others = step.sent.filter(({ message }) => message.type !== 'vote');
   const clauses = (sent: Step['sent']) => sent.map(({ to, message }) => sendText(step, who(to), message));
@@ -244,7 +246,7 @@ function savedActivity(step: Step): Activity[] {
 }
 
 function activities(step: Step, wording: Wording): Activity[] {
-  const looks = looksAgain(step, wording);
+  const looks = looksAgain(step);
   const own = [
     ...(looks ? [activity('look', ['for a leader'])] : []),
     ...(isElected(step) ? [activity(IS, ['prospective leader'])] : []),

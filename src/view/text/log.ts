@@ -23,6 +23,7 @@ import { usesReleasedWording, withReleasedWording } from '#util/released-wording
 import { sizesText } from '#protocols/program/labels/quorums.ts';
 import { labelIn, labelText } from '#protocols/program/labels/label.ts';
 import type { LostSaves } from '#cluster/disk/saves.ts';
+import { noteText } from '#cluster/events/note-text.ts';
 
 export const logGroups = ['messages', 'decisions', 'faults', 'requests', 'disk', 'timers', 'notes', 'checks'] as const;
 export type LogGroup = (typeof logGroups)[number];
@@ -228,7 +229,7 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'retiring':
       return `${nameOf(event.node)} ${event.on ? 'is being removed' : 'stays'}: ${stored(event.text)}`;
     case 'note':
-      return `${nameOf(event.node)} ${stored(event.text)}`;
+      return `${nameOf(event.node)} ${noteText(protocol, event)}`;
     case 'duplicate':
       return `the network duplicated ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'lost':

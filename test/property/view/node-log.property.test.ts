@@ -228,6 +228,25 @@ it('a ZAB follower that is cut off while it joins does not say that the other fa
   );
 });
 
+it('a restart is marked as a fault, and a first start is not', () => {
+  const cluster = played(
+    runOf(`{ synod: 1, title: T, protocol: paxos, nodes: 3, seed: 1, until: 3 s,
+    commands: [{ at: 1 s, type: crash, node: n2 }, { at: 2 s, type: restart, node: n2 }] }`),
+  );
+  const rows = rowsIn(cluster);
+  const starts = rows.filter(({ event }) => event.type === 'start' && event.node === 2);
+  const lines = linesAt(cluster, rows, Infinity);
+  const tones = starts.map(({ event }) => lines.find(({ events }) => events.includes(event.seq)).tone);
+  expect(tones).toEqual(['plain', 'fault']);
+});
+
+it('a note is told in the present tense, like the rest of its line', () => {
+  const lines = linesOf(`protocol: raft, nodes: 3, clients: 0, seed: 1, until: 30 s, config: { checkQuorum: true },
+    commands: [{ at: 0 s, type: request, node: n1, request: { type: campaign } },
+      { at: 5 s, type: partition, groups: [[n1], [n2, n3]] }]`);
+  expect(lines.map(({ text }) => text)).toContain('steps down: no majority answered within the election timeout');
+});
+
 it('a line that names what its events lack fails the law', () => {
   const printed = reportedJson(played(scenario('paxos', 1, { until: '5 s', commands: [] })), ['all', 'steps']).events;
   const line = printed.find(({ type, text }) => type === 'line' && /^promises \S+ to n\d$/.test(text));

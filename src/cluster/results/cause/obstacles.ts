@@ -1,9 +1,9 @@
 /** The causes that the faults show by themselves, without waiting for a request to stall. */
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { DISK_FULL } from '../../events/events.ts';
 import { directionOf, joinsTwoOf, type Direction } from '../../network/topology.ts';
 import type { Cause } from './cause.ts';
 import type { Reach } from './reach.ts';
+import { isDiskFull } from '../../events/crash-text.ts';
 
 type Nodes = readonly NodeId[];
 
@@ -72,7 +72,7 @@ export function lackOf(reach: Reach, servers: Nodes): Cause | null {
 /** A full disk ends its node at the next save, so a restart alone does not help. */
 function fullDisks(reach: Reach, among: Nodes): Cause | null {
   const nodes = among.filter(
-    (node) => reach.world.nodes.get(node)?.error?.startsWith(DISK_FULL) && reach.conditionsOf(node).diskFull,
+    (node) => isDiskFull(reach.world.nodes.get(node)?.error ?? '') && reach.conditionsOf(node).diskFull,
   );
   return nodes.length === 0 ? null : { kind: 'disk', nodes, sync: null };
 }

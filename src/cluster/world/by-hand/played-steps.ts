@@ -29,6 +29,7 @@ import { stepOutcome } from './step-outcome.ts';
 import { decodeWaiting, decoded, messageMeant, placeOf } from '../../by-hand/waiting.ts';
 import { followMessages } from './world-messages.ts';
 import { handViewOf, voterStates } from './world-view.ts';
+import { noteText } from '../../events/note-text.ts';
 
 /** Call before the event is applied to the rest of the world. */
 export function followSteps(world: World, event: RunEvent): void {
@@ -231,7 +232,7 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
     }
     case 'note':
       // Where a protocol has steps for its phases, its own outcome says the same.
-      return hand?.phases === undefined ? withAction(event.node, plainText(event.text)) : open;
+      return hand?.phases === undefined ? withAction(event.node, noteText({ name: world.protocol }, event)) : open;
     case 'return': {
       const { node, session, sequence } = event;
       const asked = world.operations.get(operationKey({ client: node, session, sequence }));

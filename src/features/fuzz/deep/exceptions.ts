@@ -4,12 +4,13 @@
  */
 import { exceptionOf, WHOLE_TRACE, withoutTrace } from '#protocols/program/exception.ts';
 import type { EventLog } from '#cluster/events/event-log.ts';
-import { DISK_FULL, eventTypes } from '#cluster/events/events.ts';
+import { eventTypes } from '#cluster/events/events.ts';
 import { readEvent } from '#cluster/events/packed-events.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { Reader } from '#util/codec.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { NO_EXCEPTION } from '../checks.ts';
+import { isDiskFull } from '#cluster/events/crash-text.ts';
 
 const CRASH = eventTypes.indexOf('crash');
 
@@ -18,7 +19,7 @@ export function watchExceptions(log: EventLog, report: (violation: Violation) =>
     take(bytes, from, to) {
       if (bytes[from] !== CRASH) return;
       const event = readEvent(new Reader(bytes, from, to), log.seq - 1, 0);
-      if (event.type !== 'crash' || event.error === '' || event.error.startsWith(DISK_FULL)) return;
+      if (event.type !== 'crash' || event.error === '' || isDiskFull(event.error)) return;
       report({
         check: NO_EXCEPTION,
         slot: 0,

@@ -57,7 +57,7 @@ export function activity(
   return { words: [typeof action === 'string' ? verb(action) : action, ...words], ...more };
 }
 
-/** A node's own note, as it was written. */
+/** A node's own note, in the words of its table. */
 export function noted(text: string, more: Omit<Activity, 'words'> = {}): Activity {
   return { words: [text], ...more };
 }

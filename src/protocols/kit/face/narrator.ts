@@ -35,8 +35,6 @@ export interface NodeStep<Message> {
   readonly saved: readonly Saved[];
   readonly effects: readonly RecordedEffect[];
   readonly replies: readonly Reply[];
-  /** The timers that it set, with their delays in µs. */
-  readonly timers: readonly { readonly name: string; readonly after: number }[];
 }
 
 /** What a narrator carries from one step of a node to the next. A log can begin mid-run, where the role is ''. */
@@ -49,7 +47,7 @@ export interface Wording<Known extends Recall = Recall> {
   readonly before: Known;
   /** Names nodes as the receivers or senders of a message: `itself`, `all`, `the others`, `n1 and n2`. */
   who(nodes: readonly NodeId[]): string;
-  /** The node's own notes on the step, as it wrote them: those before it applied any entry, and those after. */
+  /** The node's own notes on the step, in words: those before it applied any entry, and those after. */
   readonly notes: readonly string[];
   readonly laterNotes: readonly string[];
 }

@@ -5,6 +5,7 @@ import type { ClientRequest, Redirect } from '#protocols/log-service/messages/cl
 import { sessionKey } from '#protocols/log-service/database/sessions.ts';
 import type { LogConfig } from './settings.ts';
 import { send, type Effects, type LogState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 /** Maximum number of times a request is forwarded toward the leader before the sender is told to retry. */
 export const HOPS_MAX = 3;
@@ -21,8 +22,8 @@ export interface WaitingRead {
 
 /** Forwards a client's request to the leader, or redirects the client if forwarding is off or has failed. */
 export function forwardTo(leader: NodeId, { followers }: LogConfig, request: ClientRequest, out: Effects): void {
-  if (followers === 'refuse') redirect(request, leader, 'another server leads', out);
-  else if (request.hops >= HOPS_MAX) redirect(request, leader, `forwarded ${HOPS_MAX} times`, out);
+  if (followers === 'refuse') redirect(request, leader, whyRedirected('other-leader', {}), out);
+  else if (request.hops >= HOPS_MAX) redirect(request, leader, whyRedirected('hops', { hops: HOPS_MAX }), out);
   else send(leader, { ...request, hops: request.hops + 1 }, out);
 }
 

@@ -93,8 +93,3 @@ export function forkLogState<State extends LogState>(state: State): { -readonly 
 export function send<Message>(to: NodeId, message: NoInfer<Message>, out: Effect<Message>[]): void {
   out.push({ type: 'send', to, message });
 }
-
-/** Adds a sentence to the event log. The text is part of the run's digest, so it must not change. */
-export function note(text: string, out: Effects): void {
-  out.push({ type: 'note', text });
-}

@@ -17,6 +17,7 @@ import { legacy } from './legacy.ts';
 import { sampleOperation, samplePause, samplePlan, nextOfPlan } from './load.ts';
 import type { ClientMessage, Redirect, ClientResponse } from '../messages/client-messages.ts';
 import { homeOf, leaveHome } from './nearest.ts';
+import { note } from '../sentences.ts';
 
 export { forkClient, initClient } from './state.ts';
 export type { LogClientState } from './state.ts';
@@ -183,8 +184,7 @@ function onRetry(state: LogClientState, n: number, out: ClientEffects): void {
   if (state.config.load.nearest && pending.declined !== pending.attempts) leaveHome(state, server);
   if (!pending.pinned && state.leader === server) state.leader = nextServer(state, pending);
   const next = pending.pinned ? server : state.leader;
-  const what = `operation ${sequence} of session ${numberOf(state, n)}`;
-  out.push({ type: 'note', text: `asks ${nameOf(next)} for ${what}: no answer by way of ${nameOf(server)}` });
+  note(state, 'retry', { next, sequence, session: numberOf(state, n), server }, out);
   sendPending(state, n, next, 0, out);
 }
 

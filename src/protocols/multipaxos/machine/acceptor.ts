@@ -15,8 +15,8 @@ import { isAcceptor, isPastMember, mayVote } from './members.ts';
 import { ITEMS_MAX } from './messages.ts';
 import type { Accept, Heartbeat, Prepare, SlotItem } from './messages.ts';
 import { ballotRecord, logRecord } from './records.ts';
-import { sentencesOf } from './sentences.ts';
-import { note, send } from './state.ts';
+import { note } from './sentences.ts';
+import { send } from './state.ts';
 import type { Out, ServerState } from './state.ts';
 import { GRANT } from './timers.ts';
 
@@ -37,7 +37,7 @@ export function onPrepare(state: ServerState, from: NodeId, { ballot, from: firs
   }
   if (order > 0) {
     if (state.leaseHolder !== null && state.leaseHolder !== from) {
-      note(sentencesOf(state).leaseHolds(ballot, state.leaseHolder), out);
+      note(state, 'lease', { ballot, holder: state.leaseHolder || null }, out);
       return;
     }
     preempt(state, ballot, out);

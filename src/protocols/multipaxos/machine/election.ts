@@ -21,8 +21,8 @@ import type { MemberConfig, Promised, Refuse } from './messages.ts';
 import { waitForLeader } from './election-timeout.ts';
 import { ballotRecord, roundRecord } from './records.ts';
 import { requeue, routeQueue } from './queue.ts';
-import { sentencesOf } from './sentences.ts';
-import { newTerm, note, send } from './state.ts';
+import { note, sentencesOf } from './sentences.ts';
+import { newTerm, send } from './state.ts';
 import type { Out, PendingAnswer, ServerState, Term } from './state.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './timers.ts';
 
@@ -148,7 +148,7 @@ export function onRefuse(state: ServerState, { ballot, promised }: Refuse, out: 
 export function preempt(state: ServerState, by: Ballot, out: Out): void {
   if (by.round > state.highestRoundSeen) state.highestRoundSeen = by.round;
   if (state.term === null || compareBallots(by, state.term.ballot) <= 0) return;
-  note(sentencesOf(state).overtaken(state.term.ballot, by), out);
+  note(state, 'overtaken', { ballot: state.term.ballot, by }, out);
   stepDown(state, out);
 }
 
@@ -193,7 +193,7 @@ export function onMembersChanged(state: ServerState, out: Out): void {
   const { term } = state;
   if (term === null) return;
   if (!mayLead(state)) {
-    note(sentencesOf(state).noLongerMember(state.applied + 1), out);
+    note(state, 'removed', { slot: state.applied + 1 }, out);
     if (state.mode === 'leader') sendDecide(state, term, otherMembers(state), out);
     stepDown(state, out);
     return;

@@ -14,8 +14,8 @@ import { memberStatusOf } from './members.ts';
 import type { Join } from '#protocols/log-service/members/messages.ts';
 import { bornRecord } from './records.ts';
 import { HOPS_MAX } from './queue.ts';
-import { sentencesOf } from './sentences.ts';
-import { note, send } from './state.ts';
+import { note } from './sentences.ts';
+import { send } from './state.ts';
 import type { Out, ServerState } from './state.ts';
 import { JOIN } from './timers.ts';
 
@@ -48,7 +48,7 @@ export function becomeMember(state: ServerState, out: Out): Saved[] {
   rearmElection(state, out);
   if (state.wasMember) return [];
   state.wasMember = true;
-  note(sentencesOf(state).isMember, out);
+  note(state, 'admitted', {}, out);
   return [bornRecord(state.diskId, true)];
 }
 

@@ -19,8 +19,8 @@ import { otherLearners, configAt, hasMember, isQuorumOf, latestConfig } from './
 import type { Accepted, MemberConfig } from './messages.ts';
 import { sendHeartbeats, serveReads } from './reads.ts';
 import { logRecord } from './records.ts';
-import { sentencesOf } from './sentences.ts';
-import { note, send } from './state.ts';
+import { note } from './sentences.ts';
+import { send } from './state.ts';
 import type { Out, Proposal, ServerState, Term } from './state.ts';
 import { ELECTION, HEARTBEAT, RETRY } from './timers.ts';
 
@@ -50,7 +50,7 @@ function becomeLeader(state: ServerState, term: Term, out: Out): void {
   state.leader = term.ballot;
   out.push({ type: 'lead', rank: term.ballot, on: true });
   const first = state.applied + 1;
-  if (term.reportedUpTo >= first) note(sentencesOf(state).openSlots(term.reportedUpTo), out);
+  if (term.reportedUpTo >= first) note(state, 'open-slots', { last: term.reportedUpTo }, out);
   if (state.config.preVote) out.push({ type: 'cancelTimer', name: ELECTION });
   // Give CheckQuorum extra time: acceptors cannot reply until the previous leader's lease expires.
   if (state.config.reads === 'lease') term.missedHeartbeats = -Math.ceil(state.config.lease / state.config.heartbeat);
@@ -61,7 +61,7 @@ export function onHeartbeatTimer(state: ServerState, out: Out): void {
   const { term } = state;
   if (state.mode !== 'leader' || term === null) return;
   if (state.config.checkQuorum && !hasQuorum(state, term)) {
-    note(sentencesOf(state).noQuorum, out);
+    note(state, 'no-quorum', {}, out);
     stepDown(state, out, true);
   } else heartbeatAndRearm(state, term, out);
 }
@@ -129,7 +129,7 @@ function commandFor(state: ServerState, term: Term, slot: number, out: Out): Log
   const reported = term.reported.get(slot);
   if (reported !== undefined) return reported.command;
   if (slot < term.reportedUpTo) {
-    note(sentencesOf(state).gap(slot), out);
+    note(state, 'gap', { slot }, out);
     return NO_OP;
   }
   const { change } = term;

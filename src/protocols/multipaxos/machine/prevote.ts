@@ -16,8 +16,8 @@ import { legacy } from './legacy.ts';
 import { hasMember, isAcceptor, isPastMember, isQuorumOf, mayLead } from './members.ts';
 import type { Prevote, Prevoted } from './messages.ts';
 import { waitForLeader } from './election-timeout.ts';
-import { sentencesOf } from './sentences.ts';
-import { note, send } from './state.ts';
+import { note } from './sentences.ts';
+import { send } from './state.ts';
 import type { Out, PreVote, ServerState } from './state.ts';
 import { ELECTION } from './timers.ts';
 
@@ -54,7 +54,7 @@ function onCandidateTimeout(state: ServerState, out: Out): void {
     rearmElection(state, out);
     return;
   }
-  note(sentencesOf(state).candidacyOver, out);
+  note(state, 'timed-out', {}, out);
   stepDown(state, out, true);
 }
 

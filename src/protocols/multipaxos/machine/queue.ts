@@ -5,9 +5,9 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { latestConfig, mayLead } from './members.ts';
 import type { ClientRequest } from '#protocols/log-service/messages/client-messages.ts';
 import { sessionKey, takeSettled } from '#protocols/log-service/database/sessions.ts';
-import { sentencesOf } from './sentences.ts';
 import { send } from './state.ts';
 import type { Out, ServerState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 /** Maximum number of requests that wait at a server for a slot or a leader. */
 export const QUEUE_MAX = 10_000;
@@ -26,7 +26,7 @@ export function enqueue(state: ServerState, request: ClientRequest, out: Out): v
   const before = state.pending.get(key);
   if (before?.sequence === sequence && before.round === round) return;
   if (state.queue.length - state.queueHead >= QUEUE_MAX) {
-    redirect(request, 0, sentencesOf(state).redirect.full(QUEUE_MAX), out);
+    redirect(request, 0, whyRedirected('full', { waiting: QUEUE_MAX }, state.engine), out);
     return;
   }
   state.pending.set(key, { sequence, round });
@@ -76,13 +76,13 @@ export function routeQueue(state: ServerState, out: Out): void {
 export function forwardOrRedirect(state: ServerState, request: ClientRequest, out: Out): void {
   const leader = state.leader?.node ?? 0;
   const { followers } = state.config;
-  const why = sentencesOf(state).redirect;
+  const { engine } = state;
   if (leader === 0 || leader === state.node) {
     // A non-member is unlikely to learn who leads, so redirect the client to a member.
     const member = mayLead(state) ? undefined : latestConfig(state).members.find(({ node }) => node !== state.node);
-    redirect(request, member?.node ?? 0, member ? why.notMember : why.noLeader, out);
-  } else if (followers === 'refuse') redirect(request, leader, why.notLeader, out);
-  else if (request.hops >= HOPS_MAX) redirect(request, leader, why.hops(HOPS_MAX), out);
+    redirect(request, member?.node ?? 0, whyRedirected(member ? 'not-member' : 'no-leader', {}, engine), out);
+  } else if (followers === 'refuse') redirect(request, leader, whyRedirected('other-leader', {}, engine), out);
+  else if (request.hops >= HOPS_MAX) redirect(request, leader, whyRedirected('hops', { hops: HOPS_MAX }, engine), out);
   else send(leader, { ...request, hops: request.hops + 1 }, out);
 }
 

@@ -17,8 +17,8 @@ import {
 } from '#protocols/log-service/members/change-replies.ts';
 import type { ChangeRequest, Join } from '#protocols/log-service/members/messages.ts';
 import { HOPS_MAX } from './queue.ts';
-import { sentencesOf } from './sentences.ts';
-import { note, send } from './state.ts';
+import { note, sentencesOf } from './sentences.ts';
+import { send } from './state.ts';
 import type { Out, ServerState, Term } from './state.ts';
 import { promotionRefusal } from '#protocols/log-service/members/non-voting.ts';
 
@@ -99,7 +99,7 @@ function start(
   out: Out,
 ): void {
   term.change = { members, asker, proposed: false };
-  note(sentencesOf(state).changeBegins(textOf({ type: 'members', members })), out);
+  note(state, 'change', { members: textOf({ type: 'members', members }) }, out);
 }
 
 /** Replies to the operator once a membership change is applied. The change takes effect at `slot`. */

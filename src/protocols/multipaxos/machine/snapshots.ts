@@ -17,8 +17,7 @@ import { isAcceptor, nodesOf } from './members.ts';
 import type { Snapshot } from './messages.ts';
 import { logRecord, snapshotRecord } from './records.ts';
 import { answerAll } from './queue.ts';
-import { sentencesOf } from './sentences.ts';
-import { note } from './state.ts';
+import { note } from './sentences.ts';
 import type { Out, SavedSnapshot, ServerState } from './state.ts';
 
 /** Saves a snapshot atomically with the records in `others`. With `truncate`, also compacts the log. */
@@ -29,7 +28,7 @@ export function takeSnapshot(state: ServerState, truncate: boolean, others: read
   const records: Saved[] = [snapshotRecord(snapshot), ...others];
   if (truncate) records.push(...truncateLog(state, upTo - state.config.snapshotKeep));
   out.push({ type: 'save', records });
-  note(sentencesOf(state).snapshot(upTo, state.compactedUpTo), out);
+  note(state, 'snapshot', { slot: upTo, deleted: state.compactedUpTo || null }, out);
 }
 
 /** Deletes the log up to a slot from memory. @returns the matching deletions for the disk */
@@ -55,7 +54,7 @@ export function onSnapshot(state: ServerState, from: NodeId, message: Snapshot, 
   const born = isAcceptor(state) ? becomeMember(state, out) : [];
   const records: Saved[] = [snapshotRecord(snapshot), ...born, ...truncateSparseLog(state, upTo)];
   out.push({ type: 'save', records }, { type: 'apply', from: first, to: upTo, by: 'snapshot' });
-  note(sentencesOf(state).snapshotInstalled(first, upTo), out);
+  note(state, 'installed', { first, last: upTo }, out);
   for (const config of configs) out.push({ type: 'members', slot: config.from, members: nodesOf(config.members) });
   answerAll(state, out);
   onMembersChanged(state, out);

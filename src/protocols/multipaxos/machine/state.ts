@@ -283,7 +283,3 @@ export function newTerm(ballot: Ballot, next: number): Term {
 export function send(to: NodeId, message: MultiPaxosMessage, out: Out): void {
   out.push({ type: 'send', to, message });
 }
-
-export function note(text: string, out: Out): void {
-  out.push({ type: 'note', text });
-}

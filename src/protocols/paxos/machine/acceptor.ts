@@ -1,10 +1,10 @@
 /** The Paxos acceptor (*Paxos Made Simple*, section 2.2, phases 1b and 2b; durable state: section 2.5). */
-import { NO_BALLOT, compareBallots } from '../../paxos-family/ballot.ts';
+import { sameBallot, NO_BALLOT, compareBallots } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { getPaged, setPaged } from '#util/paged.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Accept, Prepare } from './messages.ts';
-import { sentencesOf } from './sentences.ts';
+import { note } from './sentences.ts';
 import { slotRecord } from './state.ts';
 import type { AcceptorSlot, Out, PaxosState } from './state.ts';
 
@@ -65,6 +65,5 @@ function refuse(state: PaxosState, to: NodeId, message: Prepare | Accept, promis
 
 /** Says in the log why a message gets no reply. */
 function ignore(state: PaxosState, { type, instance, ballot }: Prepare | Accept, promised: Ballot, out: Out): void {
-  const text = sentencesOf(state).ignored?.(type, ballot, promised, instance);
-  if (text !== undefined) out.push({ type: 'note', text });
+  note(state, 'ignored', { type, ballot, promised: sameBallot(ballot, promised) ? null : promised, instance }, out);
 }

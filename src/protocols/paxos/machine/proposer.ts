@@ -13,7 +13,7 @@ import { replyWith } from '#protocols/kit/reply.ts';
 import { quote } from './messages.ts';
 import type { Accepted, Nack, Promised } from './messages.ts';
 import { countExpiry, learnDelay, patienceOf, pauseForRival, relax } from './patience.ts';
-import { sentencesOf } from './sentences.ts';
+import { note, sentencesOf } from './sentences.ts';
 import { NO_REQUEST, roundRecord } from './state.ts';
 import type { ProposalState, Out, PaxosState } from './state.ts';
 
@@ -132,10 +132,8 @@ export function accept(state: PaxosState, proposal: ProposalState, out: Out): vo
   proposal.phase = 'accept';
   proposal.value = value;
   relax(state);
-  if (bound && value !== proposal.wanted) {
-    const vote = { ballot: proposal.reportedBallot, value };
-    out.push({ type: 'note', text: sentencesOf(state).mustPropose(vote, ballot, proposal.wanted, instance) });
-  }
+  const { wanted, reportedBallot: reported } = proposal;
+  if (bound && value !== wanted) note(state, 'adopted', { value, ballot, wanted, reported, instance }, out);
   setPhaseTimeout(state, proposal, out);
   const message = { type: 'accept', instance, ballot, value } as const;
   for (const acceptor of state.acceptors) out.push({ type: 'send', to: acceptor, message });
@@ -179,8 +177,7 @@ function preempt(state: PaxosState, proposal: ProposalState, by: Ballot, out: Ou
   const pause = pauseForRival(state);
   const after = backoff ? pause + nextInteger(state.random, backoffMin, longest + pause) : AT_ONCE;
   const { instance, ballot } = proposal;
-  const text = sentencesOf(state).overtaken(ballot, by, backoff ? after : null, instance);
-  out.push({ type: 'note', text });
+  note(state, 'overtaken', { ballot, by, pauseMs: backoff ? Math.round(after / 1000) : null, instance }, out);
   setRetry(proposal, after, out);
 }
 
@@ -198,7 +195,7 @@ export function countTimeout(state: PaxosState, proposal: ProposalState, out: Ou
   if (proposal.phase === 'waiting') return;
   proposal.timeouts++;
   const answers = proposal.phase === 'prepare' ? 'promises' : 'votes';
-  out.push({ type: 'note', text: sentencesOf(state).timedOut(answers, proposal.ballot, proposal.instance) });
+  note(state, 'timed-out', { answers, ballot: proposal.ballot, instance: proposal.instance }, out);
 }
 
 /** Sets the timeout for a new phase. It is longer after an earlier timeout, in case the network is just slow. */

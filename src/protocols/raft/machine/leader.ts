@@ -2,7 +2,6 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { afterHeartbeat } from '#protocols/log-service/members/catch-up.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
-import { note } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
 import { resetElectionTimer } from './election-timeout.ts';
 import { countVotes } from './election.ts';
@@ -16,6 +15,7 @@ import { stepDown } from './terms.ts';
 import { HEARTBEAT, RETRY } from './timers.ts';
 import { advanceTransfer } from './transfer.ts';
 import { durableIndex } from '../../log-family/machine/syncing.ts';
+import { note } from './sentences.ts';
 
 /**
  * Runs after every input: counts votes, then replicates, saves and commits new entries. Repeats if a commit lets a
@@ -80,7 +80,7 @@ export function onHeartbeatTimer(state: ServerState, out: Out): void {
     progress.catchUp = afterHeartbeat(progress.catchUp, state.config.heartbeat);
   }
   if (state.config.checkQuorum && !hasQuorum(state, leading)) {
-    note('stepped down: no majority answered within the election timeout', out);
+    note(state, 'no-quorum', {}, out);
     stepDown(state, out);
     resetElectionTimer(state, out);
     return;

@@ -26,7 +26,7 @@ import {
   type PendingChange,
 } from '../../log-family/machine/members.ts';
 import { HOPS_MAX } from '../../log-family/machine/requests.ts';
-import { note, send } from '../../log-family/machine/state.ts';
+import { send } from '../../log-family/machine/state.ts';
 import { needsElectionTimer } from './election-timeout.ts';
 import { heedsRemoved, legacy } from './legacy.ts';
 import { appendCommand } from './log.ts';
@@ -37,6 +37,7 @@ import type { Out, LeaderState, ServerState } from './state.ts';
 import { stepDown } from './terms.ts';
 import { ELECTION, JOIN } from './timers.ts';
 import { promotionRefusal, isNonVoting } from '#protocols/log-service/members/non-voting.ts';
+import { note } from './sentences.ts';
 
 /** Number of retry intervals that the leader waits for a non-voting server before giving up on it. */
 const CATCH_UP_TICKS = 5;
@@ -69,7 +70,7 @@ function isChangeComplete(state: ServerState): boolean {
 
 function startChange(state: ServerState, leading: LeaderState, change: PendingChange, out: Out): void {
   leading.change = change;
-  note(`started a membership change: ${textOf({ type: 'members', members: change.members })}`, out);
+  note(state, 'change', { members: textOf({ type: 'members', members: change.members }) }, out);
   for (const member of change.members)
     if (member.node !== state.node && !hasProgress(leading, member)) addLearner(state, leading, member);
 }
@@ -170,7 +171,7 @@ export function onConfigCommitted(state: ServerState, config: Config, out: Out):
   if (legacy(state)?.isSuperseded ?? config.index < latestConfig(state).index) return;
   if (leading.change !== null && sameMembers(config.members, leading.change.members))
     endChange(state, leading, config, out);
-  note('is no longer a member, and stops leading', out);
+  note(state, 'removed', {}, out);
   const voters = [...leading.followers].filter(([node, { diskId }]) => hasMember(config, node, diskId));
   for (const [node, { match }] of leading.followers) sendCommit(state, leading, node, match, out);
   const best = voters.toSorted(([, a], [, b]) => b.match - a.match)[0];

@@ -5,6 +5,7 @@ import { forwardTo, redirect, type OperationId } from '../../log-family/machine/
 import { send } from '../../log-family/machine/state.ts';
 import { isVoter, latestConfig } from './members.ts';
 import type { Out, ServerState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 /** Forwards a client's request to the leader, or redirects the client to another server. */
 export function forwardOrRedirect(state: ServerState, request: ClientRequest, out: Out): void {
@@ -12,7 +13,7 @@ export function forwardOrRedirect(state: ServerState, request: ClientRequest, ou
   if (leader === null || leader === state.node) {
     // A non-member is unlikely to learn who leads, so redirect the client to a member.
     const member = isVoter(state) ? undefined : latestConfig(state).members.find(({ node }) => node !== state.node);
-    redirect(request, member?.node ?? 0, member ? 'this server is not a member' : 'this server does not lead', out);
+    redirect(request, member?.node ?? 0, whyRedirected(member ? 'not-member' : 'not-leader', {}), out);
   } else forwardTo(leader, config, request, out);
 }
 

@@ -10,6 +10,7 @@ import { appendCommand } from './log.ts';
 import { readAtLeader } from './reads.ts';
 import { sendResult, forwardOrRedirect } from './replies.ts';
 import type { Out, ServerState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 export function onClientRequest(state: ServerState, request: ClientRequest, out: Out): void {
   const { client, session, sequence, operation } = request;
@@ -23,7 +24,7 @@ export function onClientRequest(state: ServerState, request: ClientRequest, out:
   const { leading } = state;
   if (done !== null) sendResult(request, done, out);
   else if (leading === null) forwardOrRedirect(state, request, out);
-  else if (leading.transfer !== null) redirect(request, 0, 'another server is about to lead', out);
+  else if (leading.transfer !== null) redirect(request, 0, whyRedirected('next-leader', {}), out);
   else if (operation.type === 'get' && reads !== 'log') readAtLeader(state, leading, request, reads === 'lease', out);
   else if (addPending(state, request, state.term)) {
     appendCommand(state, { type: 'operation', client, session, sequence, operation });

@@ -6,7 +6,7 @@ import { clearPaged, deletePaged, getPaged } from '#util/paged.ts';
 import { dropPrefix } from '../../log-family/machine/log.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';
 import { deletionRecord } from '../../log-family/machine/records.ts';
-import { note, send } from '../../log-family/machine/state.ts';
+import { send } from '../../log-family/machine/state.ts';
 import { save, termAt } from './log.ts';
 import { configAt, votersOf } from './members.ts';
 import type { InstallSnapshot } from './messages.ts';
@@ -14,6 +14,7 @@ import { snapshotRecord } from './records.ts';
 import { sendResult } from './replies.ts';
 import type { Out, SavedSnapshot, ServerState } from './state.ts';
 import { becomeFollower } from './terms.ts';
+import { note } from './sentences.ts';
 
 /** Saves the state machine and client sessions, then compacts the log, keeping `snapshotKeep` applied entries. */
 export function takeSnapshot(state: ServerState, out: Out): void {
@@ -28,10 +29,7 @@ export function takeSnapshot(state: ServerState, out: Out): void {
   const compacted = Math.max(state.compacted, upTo - state.config.snapshotKeep);
   state.compactedTerm = termAt(state, compacted)!;
   save(state, out, [snapshotRecord(snapshot), ...dropPrefix(state, compacted)]);
-  note(
-    `took a snapshot after entry ${upTo}${compacted > 0 ? `, and deleted the log up to entry ${compacted}` : ''}`,
-    out,
-  );
+  note(state, 'snapshot', { slot: upTo, deleted: compacted || null }, out);
 }
 
 /** Installs the leader's snapshot, sent because the entries this follower needs are compacted. (Paper, figure 13.) */
@@ -44,7 +42,7 @@ export function onInstallSnapshot(state: ServerState, from: NodeId, message: Ins
     const records = restoreSnapshot(state, { upTo, term: entryTerm, config, database: JSON.parse(message.database) });
     save(state, out, records);
     out.push({ type: 'apply', from: first, to: upTo, by: 'snapshot' });
-    note(`installed a snapshot in place of entries ${first} to ${upTo}`, out);
+    note(state, 'installed', { first, last: upTo }, out);
     if (config.index > 0) out.push({ type: 'members', slot: config.index, members: nodesOf(votersOf(config)) });
     answerFromSnapshot(state, out);
   }

@@ -4,18 +4,18 @@ import type { ReplyOutcome } from '#protocols/kit/reply.ts';
 import { assert } from '#util/assert.ts';
 import { abandonChange } from '../../log-family/machine/members.ts';
 import { reply } from '../../log-family/machine/requests.ts';
-import { note } from '../../log-family/machine/state.ts';
 import { onLeaderContact, resetElectionTimer } from './election-timeout.ts';
 import { legacy } from './legacy.ts';
 import { forwardOrRedirect } from './replies.ts';
 import type { Out, LeaderState, ServerState } from './state.ts';
 import { HEARTBEAT, RETRY, TRANSFER } from './timers.ts';
+import { note } from './sentences.ts';
 
 /** Adopts a higher term seen in a message, and reverts to follower. (Paper, section 5.1.) */
 export function enterTerm(state: ServerState, term: number, out: Out): void {
   assert(term > state.term, 'terms only rise');
   const { mode } = state;
-  if (mode !== 'follower') note(`gave up term ${state.term}: another server is in term ${term}`, out);
+  if (mode !== 'follower') note(state, 'overtaken', { own: state.term, term }, out);
   stepDown(state, out);
   state.term = term;
   state.vote = null;

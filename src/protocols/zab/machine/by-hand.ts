@@ -49,7 +49,7 @@ export function standing(state: ServerState): Omit<ZabStanding, 'asked'> {
 /** Every server that misses its leader stands itself. A connection loses nothing, so nothing is sent again. */
 export function onPrompt(state: ServerState, id: number, prompt: Prompt, out: Out): void {
   acknowledge(state, id, prompt, out);
-  if (prompt.action === 'distrust' || prompt.action === 'campaign') startElection(state, '', out);
+  if (prompt.action === 'distrust' || prompt.action === 'campaign') startElection(state, out);
 }
 
 export function beliefs({ mode, leader, choice, leading, commit, last }: ServerState): Belief[] {

@@ -9,7 +9,7 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Member } from '#protocols/log-service/command.ts';
 import { nextInteger } from '#util/random.ts';
-import { note, send } from '../../log-family/machine/state.ts';
+import { send } from '../../log-family/machine/state.ts';
 import { credentialsOf } from './history.ts';
 import { legacy } from './legacy.ts';
 import { activeConfig, adoptConfig, contactsOf, isSelf, isMajority, isQuorum, isVoter, hasVote } from './members.ts';
@@ -20,14 +20,27 @@ import { NO_CANDIDATE, type Out, type ServerState } from './state.ts';
 import { setTimer, cancelTimer, LEADER_TIMEOUT, PING, FINALIZE, VOTE } from './timers.ts';
 import { beats, isSameChoice } from './zxid.ts';
 import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
+import { note, type electionNotes, type zabNotes } from './sentences.ts';
+import type { WrittenArgs } from '#protocols/kit/sentences/table.ts';
+
+/** Like `startElection`, and notes why. */
+export function lookForLeader<Why extends keyof typeof electionNotes>(
+  state: ServerState,
+  why: Why,
+  args: WrittenArgs<(typeof zabNotes)[Why]>,
+  out: Out,
+  fired = '',
+): void {
+  note(state, why, args, out);
+  startElection(state, out, fired);
+}
 
 /**
  * Stops leading or following, and starts a new election round.
  * @param fired the timer that triggered the election, which therefore need not be cancelled
  */
-export function startElection(state: ServerState, why: string, out: Out, fired = ''): void {
+export function startElection(state: ServerState, out: Out, fired = ''): void {
   const { node, mode, phase, leading } = state;
-  if (why !== '') note(`looks for a leader: ${why}`, out);
   const timer = mode === 'leading' && phase === 'broadcast' ? PING : LEADER_TIMEOUT;
   if (mode !== 'looking' && timer !== fired) cancelTimer(timer, out);
   if (state.config.election === 'zookeeper') closeConnections(state, out);

@@ -1,8 +1,8 @@
 /** The follower's side of discovery, synchronization and broadcast. (Paper, section 4, phases 1 to 3.) */
-import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { note, send } from '../../log-family/machine/state.ts';
+import { type NodeId } from '#protocols/kit/protocol.ts';
+import { send } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
-import { startElection } from './election.ts';
+import { lookForLeader } from './election.ts';
 import { append, truncate, positionAt, save } from './history.ts';
 import { legacy } from './legacy.ts';
 import { isVoter } from './members.ts';
@@ -12,6 +12,7 @@ import { answerFromSnapshot, restoreSnapshot, reportSnapshot } from './snapshots
 import type { Out, ServerState } from './state.ts';
 import { setTimer, LEADER_TIMEOUT } from './timers.ts';
 import { isNonVoting } from '#protocols/log-service/members/non-voting.ts';
+import { note } from './sentences.ts';
 
 /** Starts discovery by sending FOLLOWERINFO to the elected leader. */
 export function sendFollowerInfo(state: ServerState, out: Out): void {
@@ -38,7 +39,7 @@ function onNewEpoch(state: ServerState, from: NodeId, { round, epoch }: NewEpoch
   if (round !== state.round) return;
   const { accepted, current, last } = state;
   if (epoch < accepted) {
-    startElection(state, `${nameOf(from)} proposes epoch ${epoch}, and it has accepted epoch ${accepted}`, out);
+    lookForLeader(state, 'old-epoch', { peer: from, epoch, accepted }, out);
     return;
   }
   const counts = epoch > accepted;
@@ -83,7 +84,7 @@ function onNewLeader(state: ServerState, from: NodeId, { epoch, base }: NewLeade
   save(state, epoch, out, records, [currentRecord(epoch, from, base, isVoter(state))]);
   if (snapshot !== null && snapshot.upTo >= first) {
     reportSnapshot(snapshot, first, out);
-    note(`loaded a snapshot in place of transactions ${first} to ${snapshot.upTo}`, out);
+    note(state, 'installed', { first, last: snapshot.upTo }, out);
     answerFromSnapshot(state, out);
   }
   send(from, { type: 'ack', epoch, upTo: state.last }, out);
@@ -112,7 +113,7 @@ function onBroadcast(state: ServerState, from: NodeId, message: ZabMessage, out:
 function onPropose(state: ServerState, from: NodeId, { index, entry }: Propose, out: Out): void {
   if (index !== state.last + 1) {
     // Connections never skip a message, so a gap in the proposals means that a disk has lost data.
-    startElection(state, `${nameOf(from)} proposes transaction ${index}, and its history ends with ${state.last}`, out);
+    lookForLeader(state, 'gap', { peer: from, index, last: state.last }, out);
     return;
   }
   append(state, entry);

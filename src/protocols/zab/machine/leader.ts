@@ -4,7 +4,7 @@
  * otherwise it starts a new election.
  */
 import { assert } from '#util/assert.ts';
-import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { type NodeId } from '#protocols/kit/protocol.ts';
 import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { afterAck, afterHeartbeat, firstRound } from '#protocols/log-service/members/catch-up.ts';
@@ -12,7 +12,7 @@ import type { Member } from '#protocols/log-service/command.ts';
 import { entryAt } from '../../log-family/machine/log.ts';
 import { send } from '../../log-family/machine/state.ts';
 import { commitTo } from './commit.ts';
-import { startElection, voteOf } from './election.ts';
+import { lookForLeader, voteOf } from './election.ts';
 import { positionAt, save, credentialsOf, zxidAt } from './history.ts';
 import { followerOf, isSelf, isQuorum, isVoter, hasVote } from './members.ts';
 import {
@@ -76,7 +76,7 @@ export function onFollowerInfo(state: ServerState, from: NodeId, info: FollowerI
   else if (leading.epoch > 0 && info.accepted > leading.epoch) {
     // The follower has accepted a later epoch than this leader's, so including it requires a new election.
     if (isCurrentOrFutureMember(state, leading, from))
-      startElection(state, `${nameOf(from)} has accepted epoch ${info.accepted}`, out);
+      lookForLeader(state, 'later-epoch', { peer: from, epoch: info.accepted }, out);
   } else {
     leading.followers.set(from, newFollower(info));
     const isDue = isNonVoting(state, from) ? state.phase !== 'discovery' : leading.epoch > 0;
@@ -96,8 +96,7 @@ export function onAckEpoch(
   follower.last = last;
   if (phase !== 'discovery') synchronize(state, leading, from, follower, out);
   else if (!counts || !hasVote(state, from, follower.disk)) return;
-  else if (isAhead({ current, last }, credentialsOf(state)))
-    startElection(state, `the history of ${nameOf(from)} is ahead of its own`, out);
+  else if (isAhead({ current, last }, credentialsOf(state))) lookForLeader(state, 'later-history', { peer: from }, out);
   else leading.epochAcks.set(from, follower.disk);
 }
 
@@ -225,7 +224,7 @@ function commit(state: ServerState, leading: LeaderState, out: Out): void {
     follower.sentCommit = state.commit;
     send(other, { type, epoch: leading.epoch, upTo: state.commit }, out);
   }
-  if (!isVoter(state)) startElection(state, 'it is no longer a member', out);
+  if (!isVoter(state)) lookForLeader(state, 'removed', {}, out);
 }
 
 /**
@@ -279,7 +278,7 @@ export function onPingTimer(state: ServerState, out: Out): void {
     follower.catchUp = afterHeartbeat(follower.catchUp, config.heartbeat);
   }
   if (!hasQuorum(state, leading)) {
-    startElection(state, 'no quorum has answered it for too long', out, PING);
+    lookForLeader(state, 'no-quorum', {}, out, PING);
     return;
   }
   setTimer(PING, config.heartbeat, out);
@@ -290,7 +289,7 @@ export function onPingTimer(state: ServerState, out: Out): void {
 /** Forgets a follower that has left or disconnected, and starts an election if no quorum remains. */
 export function dropFollower(state: ServerState, leading: LeaderState, node: NodeId, out: Out): void {
   if (!leading.followers.delete(node) || state.phase !== 'broadcast' || hasQuorum(state, leading)) return;
-  startElection(state, `${nameOf(node)} has left, and the others are no quorum`, out);
+  lookForLeader(state, 'left', { peer: node }, out);
 }
 
 /** Whether a quorum is synchronized and has responded within the sync limit. */

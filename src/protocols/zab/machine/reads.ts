@@ -11,6 +11,7 @@ import { legacy } from './legacy.ts';
 import { followerOf, isSelf, isQuorum } from './members.ts';
 import { sendResult } from './replies.ts';
 import type { Out, LeaderState, ServerState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 /**
  * Answers a read from this server's own state, as ZooKeeper does. The value can be stale, but is never older than a
@@ -19,9 +20,9 @@ import type { Out, LeaderState, ServerState } from './state.ts';
 export function readLocally(state: ServerState, request: ClientRequest, out: Out): void {
   const { phase, commit, leader, node } = state;
   if (legacy(state)?.readsAnywhere) return answerRead(state, request, out);
-  if (phase !== 'broadcast') redirect(request, 0, 'this server has no established leader', out);
+  if (phase !== 'broadcast') redirect(request, 0, whyRedirected('no-established-leader', {}), out);
   else if (commit < (request.lastSeen ?? 0))
-    redirect(request, leader === node ? 0 : leader!, 'the client has seen a later transaction', out);
+    redirect(request, leader === node ? 0 : leader!, whyRedirected('behind', {}), out);
   else answerRead(state, request, out);
 }
 

@@ -24,12 +24,12 @@ import {
   nodesOf,
   sameMembers,
 } from '../../log-family/machine/members.ts';
-import { note } from '../../log-family/machine/state.ts';
 import { appendCommand } from './history.ts';
 import { legacy } from './legacy.ts';
 import { followerOf, isSelf, isMajority, latestConfig } from './members.ts';
 import type { Out, LeaderState, ServerState } from './state.ts';
 import { promotionRefusal } from '#protocols/log-service/members/non-voting.ts';
+import { note } from './sentences.ts';
 
 /** Number of ping intervals that a membership change waits for servers to catch up. */
 const CATCH_UP_TICKS = 8;
@@ -50,12 +50,18 @@ function considerChange(state: ServerState, leading: LeaderState, change: Change
   if (leading.change !== null || state.configs.length > 1) sendChangeReply(state, asker, CHANGE_IN_PROGRESS, out);
   else if (members.length === 0) sendChangeReply(state, asker, NO_MEMBERS_LEFT, out);
   else if (sameMembers(before, members)) sendChangeReply(state, asker, alreadyMembers(index, members), out);
-  else startChange(leading, members, asker, out);
+  else startChange(state, leading, members, asker, out);
 }
 
-function startChange(leading: LeaderState, members: readonly Member[], asker: ChangeRequester | null, out: Out): void {
+function startChange(
+  state: ServerState,
+  leading: LeaderState,
+  members: readonly Member[],
+  asker: ChangeRequester | null,
+  out: Out,
+): void {
   leading.change = { members, asker, ticksLeft: CATCH_UP_TICKS };
-  note(`started a membership change: ${textOf({ type: 'members', members })}`, out);
+  note(state, 'change', { members: textOf({ type: 'members', members }) }, out);
 }
 
 /** Starts, proposes or completes a membership change when it is ready. Returns true if it appended a transaction. */
@@ -66,7 +72,7 @@ export function advanceChange(state: ServerState, leading: LeaderState, out: Out
   if (leading.change === null) {
     const wanted = membersForJoin(state, leading, members);
     if (wanted === null) return false;
-    startChange(leading, wanted, null, out);
+    startChange(state, leading, wanted, null, out);
   }
   const { members: next } = leading.change!;
   const isNew = (member: Member): boolean => !includesMember(members, member);

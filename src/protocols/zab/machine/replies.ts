@@ -5,12 +5,13 @@ import { forwardTo, redirect, type OperationId } from '../../log-family/machine/
 import { send } from '../../log-family/machine/state.ts';
 import { legacy } from './legacy.ts';
 import type { Out, ServerState } from './state.ts';
+import { whyRedirected } from '#protocols/log-service/sentences.ts';
 
 /** Forwards a client's request to the leader, or redirects the client to another server. */
 export function forwardOrRedirect(state: ServerState, request: ClientRequest, out: Out): void {
   const { leader, node, config } = state;
   if (leader === null || leader === node)
-    redirect(request, 0, leader === null ? 'this server looks for a leader' : 'the leader is not established yet', out);
+    redirect(request, 0, whyRedirected(leader === null ? 'looking' : 'not-established', {}), out);
   else forwardTo(leader, config, request, out);
 }
 

@@ -10,6 +10,7 @@ import type { ZabRequest } from './config.ts';
 import {
   electedLeader,
   endElection,
+  lookForLeader,
   startElection,
   onElectionVote,
   resumeElection,
@@ -127,7 +128,7 @@ function onVote(state: ServerState, from: NodeId, message: Vote, out: Out): void
   // A sender that still votes for itself, and is not in a later round, may yet become the leader.
   const mayLead =
     message.mode === 'leading' || (isLooking && message.round <= state.round && message.choice.leader === from);
-  if (state.leader === from && !mayLead) startElection(state, `${nameOf(from)} does not lead`, out);
+  if (state.leader === from && !mayLead) lookForLeader(state, 'not-leader', { peer: from }, out);
   else if (isLooking) {
     send(from, voteOf(state), out);
     if (state.leading !== null) dropFollower(state, state.leading, from, out);
@@ -137,7 +138,7 @@ function onVote(state: ServerState, from: NodeId, message: Vote, out: Out): void
 function onBroken(state: ServerState, peer: NodeId, out: Out): void {
   state.receivedVotes.delete(peer);
   state.earlyFollowers.delete(peer);
-  if (state.leader === peer) startElection(state, `its connection to ${nameOf(peer)} has broken`, out);
+  if (state.leader === peer) lookForLeader(state, 'broken', { peer }, out);
   else if (state.leading !== null) dropFollower(state, state.leading, peer, out);
 }
 
@@ -151,15 +152,14 @@ function onTimer(state: ServerState, name: string, out: Out): void {
     case PING:
       return onPingTimer(state, out);
     case LEADER_TIMEOUT:
-      startElection(state, timeoutReason(state), out, LEADER_TIMEOUT);
+      lookForLeader(state, timeoutReason(state), { peer: state.leader ?? 0 }, out, LEADER_TIMEOUT);
   }
 }
 
 /** Explains for the event log why the sync limit or the init limit expired. */
-function timeoutReason({ leader, node, phase }: ServerState): string {
-  if (leader === node) return 'no quorum had its history in time';
-  const name = nameOf(leader ?? 0);
-  return phase === 'broadcast' ? `it has heard nothing from ${name} for too long` : `${name} did not lead in time`;
+function timeoutReason({ leader, node, phase }: ServerState) {
+  if (leader === node) return 'not-synced';
+  return phase === 'broadcast' ? 'silent' : 'not-joined';
 }
 
 function onRequest(state: ServerState, id: number, request: ZabRequest, out: Out): void {
@@ -175,7 +175,7 @@ function onRequest(state: ServerState, id: number, request: ZabRequest, out: Out
       if (!isVoter(state)) reply(id, 'refused', `${name} is not a member, and cannot lead`, out);
       else if (state.mode === 'looking') reply(id, 'refused', `${name} already looks for a leader`, out);
       else {
-        startElection(state, 'it was asked to', out);
+        lookForLeader(state, 'asked', {}, out);
         reply(id, 'done', `${name} looks for a leader`, out);
       }
       return;
@@ -200,7 +200,7 @@ function onStart(state: ServerState, stored: readonly Saved[], out: Out): void {
     });
   }
   if (state.snapshot !== null) reportSnapshot(state.snapshot, 1, out);
-  startElection(state, '', out);
+  startElection(state, out);
 }
 
 /** Restores the durable state. Returns false, and ignores all records, if the disk has no ID record. */

@@ -6,12 +6,12 @@ import { clearPaged, pagedEntries } from '#util/paged.ts';
 import { dropPrefix } from '../../log-family/machine/log.ts';
 import { nodesOf } from '../../log-family/machine/members.ts';
 import { deletionRecord } from '../../log-family/machine/records.ts';
-import { note } from '../../log-family/machine/state.ts';
 import { save, zxidAt } from './history.ts';
 import { activeConfig } from './members.ts';
 import { snapshotRecord } from './records.ts';
 import { sendResult } from './replies.ts';
 import type { Out, SavedSnapshot, ServerState } from './state.ts';
+import { note } from './sentences.ts';
 
 /** Saves the state machine and client sessions, then compacts the log, keeping `snapshotKeep` applied entries. */
 export function takeSnapshot(state: ServerState, out: Out): void {
@@ -26,10 +26,7 @@ export function takeSnapshot(state: ServerState, out: Out): void {
   const compacted = Math.max(state.compacted, upTo - state.config.snapshotKeep);
   state.compactedZxid = zxidAt(state, compacted);
   save(state, state.current, out, [snapshotRecord(snapshot), ...dropPrefix(state, compacted)]);
-  note(
-    `took a snapshot after transaction ${upTo}${compacted > 0 ? `, and deleted the log up to transaction ${compacted}` : ''}`,
-    out,
-  );
+  note(state, 'snapshot', { slot: upTo, deleted: compacted || null }, out);
 }
 
 /** Replaces the state machine and the whole log with a snapshot. Returns the records that do the same on disk. */

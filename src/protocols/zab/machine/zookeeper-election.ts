@@ -5,10 +5,10 @@
  * Votes have their own connection, and can be minutes old. So they never end a leadership; CLOSE does. A server can win
  * on the old vote of one that has moved on, and then waits for it until the init limit.
  */
-import { nameOf, type Input, type NodeId } from '#protocols/kit/protocol.ts';
+import { type Input, type NodeId } from '#protocols/kit/protocol.ts';
 import { send } from '../../log-family/machine/state.ts';
 import type { ZabRequest } from './config.ts';
-import { broadcastVote, onElectionVote, resumeElection, setVoteTimer, startElection, voteOf } from './election.ts';
+import { broadcastVote, onElectionVote, resumeElection, setVoteTimer, lookForLeader, voteOf } from './election.ts';
 import { sendFollowerInfo } from './follower.ts';
 import { dropFollower } from './leader.ts';
 import { hasVote } from './members.ts';
@@ -75,8 +75,7 @@ export function onClose(state: ServerState, from: NodeId, { round }: Close, out:
   if (leading?.followers.get(from)?.round === round) return dropFollower(state, leading, from, out);
   if (state.leader !== from || state.round !== round) return;
   const count = (refusals?.count ?? 0) + 1;
-  if (phase !== 'discovery' || count >= CONNECT_TRIES)
-    return startElection(state, `${nameOf(from)} does not lead`, out);
+  if (phase !== 'discovery' || count >= CONNECT_TRIES) return lookForLeader(state, 'not-leader', { peer: from }, out);
   state.refusals = { count, willRetry: true };
   setTimer(LEADER_TIMEOUT, CONNECT_RETRY_US, out);
 }

@@ -7,16 +7,15 @@ import { settingTexts } from '#cluster/results/setting-changes.ts';
 import { tellViolations } from '#cluster/world/violations.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import type { Wording } from '#protocols/kit/face/narrator.ts';
-import { namedText } from '#protocols/kit/named-text.ts';
-import { plainText } from '#protocols/kit/plain-text.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
-import { faceOf } from '#protocols/kits.ts';
 import { capital, latencyText, withDurations } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
 import type { LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';
 import { readLoggedStep, type ReadStep } from './read-step.ts';
+import { noteText } from '#cluster/events/note-text.ts';
+import { PRESENT } from '#protocols/kit/sentences/table.ts';
 
 export interface LineText {
   /** The role that took the step; '' for an act. */
@@ -162,11 +161,9 @@ export function wordingOf(
   { effects }: ReadStep,
   servers: readonly NodeId[],
 ): Wording {
-  // What a program prints is the user's own text.
-  const stored = faceOf(protocol).isOpaque ? namedText : plainText;
   const applied = effects.findIndex(({ type }) => type === 'apply');
   const notesIn = (part: typeof effects) =>
-    part.flatMap((effect) => (effect.type === 'note' ? stored(effect.text) : []));
+    part.flatMap((effect) => (effect.type === 'note' ? noteText(protocol, effect, PRESENT) : []));
   return {
     before: line.before,
     who: (nodes) => whoText(line.node!, nodes, servers),

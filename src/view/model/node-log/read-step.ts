@@ -25,7 +25,6 @@ export function readLoggedStep(protocol: AnyProtocol, node: NodeId, rows: readon
   let input: StepInput<unknown> = { type: 'other' };
   const [heard, sent, saved]: [Heard<unknown>[], SentPackets[], Saved[]] = [[], [], []];
   const [effects, replies]: [RecordedEffect[], Reply[]] = [[], []];
-  const timers: ReadStep['timers'][number][] = [];
   for (const { event, packet } of rows) {
     switch (event.type) {
       case 'deliver':
@@ -59,9 +58,6 @@ export function readLoggedStep(protocol: AnyProtocol, node: NodeId, rows: readon
       case 'save':
         for (const record of event.records) saved.push(record);
         break;
-      case 'setTimer':
-        timers.push({ name: event.name, after: event.due - event.at });
-        break;
       case 'reply':
         replies.push(event.reply);
         break;
@@ -69,7 +65,7 @@ export function readLoggedStep(protocol: AnyProtocol, node: NodeId, rows: readon
         if (event.type in recordedEffects) effects.push(event as RecordedEffect);
     }
   }
-  return { node, input, heard, sent, saved, effects, replies, timers };
+  return { node, input, heard, sent, saved, effects, replies };
 }
 
 function sameBytes(a: Uint8Array, b: Uint8Array): boolean {

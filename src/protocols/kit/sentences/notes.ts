@@ -1,0 +1,51 @@
+/** A note tells the log something that no message, timer or save shows. Each protocol has a table of its notes. */
+import { usesReleasedWording } from '#util/released-wording.ts';
+import type { RecordedEffect } from '../effects.ts';
+import { namedText } from '../named-text.ts';
+import {
+  readSentence,
+  released,
+  writeSentence,
+  type Forms,
+  type Sentence,
+  type Tense,
+  type WrittenArgs,
+} from './table.ts';
+import { anyText, stored } from './template.ts';
+
+type NoteEffect = Extract<RecordedEffect, { type: 'note' }>;
+
+/** The notes that the host writes for a node of any protocol. */
+export const hostNotes = { 'no-timer': released(stored`has no timer ${anyText('timer')} to fire`) };
+
+/** Returns the function by which a machine writes the notes of a table. It drops one that the run's engine lacks. */
+export function noteWriter<Table extends Forms>(table: Table) {
+  return <Code extends keyof Table & string>(
+    { engine }: { readonly engine: number },
+    code: Code,
+    args: WrittenArgs<Table[Code]>,
+    out: { push(note: NoteEffect): unknown },
+  ): void => {
+    if (engine >= table[code]!.since) out.push({ type: 'note', text: writeSentence(table, code, args, engine) });
+  };
+}
+
+/** Returns those notes among a step's effects that the table has. */
+export function notesIn<Table extends Forms>(
+  table: Table,
+  { effects }: { readonly effects: readonly RecordedEffect[] },
+): Sentence<Table>[] {
+  return effects.flatMap((effect) => (effect.type === 'note' && readSentence(table, effect.text)) || []);
+}
+
+/**
+ * Words a stored sentence for a person, with the user's names.
+ * @param table none for a user's program, whose text is shown as it was written
+ */
+export function sentenceText(table: Forms | undefined, text: string, tense: Tense): string {
+  const sentence = table && readSentence(table, text);
+  const form = sentence && table[sentence.code]!;
+  // Programs that read JSON match a released sentence by its stored text.
+  const isKept = !form?.words || (usesReleasedWording() && form.texts.length > 0);
+  return isKept ? namedText(text) : form.words!(sentence!, tense);
+}

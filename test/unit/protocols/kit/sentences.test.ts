@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { isDiskFull } from '#cluster/events/crash-text.ts';
+import { noteText } from '#cluster/events/note-text.ts';
+import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { noteWriter, sentenceText } from '#protocols/kit/sentences/notes.ts';
+import { coded, PAST, PRESENT, readSentence, writeSentence } from '#protocols/kit/sentences/table.ts';
+import { paxosNotes } from '#protocols/paxos/machine/sentences.ts';
+import { decision } from '#protocols/twophase/sentences.ts';
+import { withNames } from '#util/names.ts';
+import { withReleasedWording } from '#util/released-wording.ts';
+
+describe('a new note', () => {
+  const table = {
+    skipped: coded(
+      11,
+      ({ peer, value }: { peer: NodeId; value: string }, tense) =>
+        `${tense('skipped', 'skips')} ${nameOf(peer)} for ${value}`,
+    ),
+  };
+  function written(engine: number, args = { value: 'n1', peer: 2 }) {
+    const out: { text: string }[] = [];
+    noteWriter(table)({ engine }, 'skipped', args, out);
+    return out.map(({ text }) => text);
+  }
+
+  it('is stored as its code and arguments, in any order, and only from its engine on', () => {
+    expect(written(11)).toEqual(['{"code":"skipped","peer":2,"value":"n1"}']);
+    expect(written(11, { peer: 2, value: 'n1' })).toEqual(written(11));
+    expect(readSentence(table, written(11)[0]!)).toEqual({ code: 'skipped', peer: 2, value: 'n1' });
+    expect(written(10)).toEqual([]);
+  });
+
+  it('is worded when it is shown or exported', () => {
+    const [text = ''] = written(11);
+    expect(withNames(['ann', 'bob'], () => sentenceText(table, text, PRESENT))).toBe('skips bob for n1');
+    expect(withReleasedWording(() => sentenceText(table, text, PAST))).toBe('skipped n2 for n1');
+  });
+});
+
+it('a released note has both tenses and plain words, but keeps its text for programs', () => {
+  const [raft, note] = [{ name: 'raft' }, { text: 'started a membership change: members n1 n2@3' }];
+  expect(noteText(raft, note)).toBe('started a membership change: members n1 n2 (new disk)');
+  expect(noteText(raft, note, PRESENT)).toBe('starts a membership change: members n1 n2 (new disk)');
+  expect(withReleasedWording(() => noteText(raft, note))).toBe(note.text);
+});
+
+it.each([
+  'gave up 1.1, overtaken by 2.2; retries at once (instance 1)',
+  'x" in ballot 9.9, not its own "y',
+  'x": a promise reported it from ballot 9.9 (instance 9)',
+  '{"code":"overtaken"}',
+  'abort\n\\',
+])('a value that looks like a sentence stays a value: %s', (value) => {
+  const args = { value, wanted: value, reported: { round: 1, node: 2 }, instance: 3 };
+  for (const engine of [3, 4, 8]) {
+    const text = writeSentence(paxosNotes, 'adopted', { ...args, ballot: { round: 2, node: 1 } }, engine);
+    expect(readSentence(paxosNotes, text)).toMatchObject({ code: 'adopted', ...args });
+  }
+  expect(decision.read(decision.write({ outcome: 'commit', value }))).toEqual({ outcome: 'commit', value });
+});
+
+it.each(['{"code":"overtaken"}', 'gave up term 1: another server is in term 2', 'printed c1.2#3 and n2@2'])(
+  'a note of a user’s program is not read: %s',
+  (text) => expect(noteText({ name: 'program' }, { text }, PRESENT)).toBe(text),
+);
+
+it('only the crash of a full disk is taken for one', () => {
+  expect(isDiskFull('its disk is full: term 2; entry 3 could not be saved')).toBe(true);
+  expect(isDiskFull('Error: the state could not be saved')).toBe(false);
+  expect(isDiskFull('its disk is full, or so it says')).toBe(false);
+});
