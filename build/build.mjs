@@ -21,6 +21,7 @@ const BUNDLES = {
   job: { entry: 'src/entry/workers/job-worker.ts', file: 'main/job-worker.cjs' },
   compare: { entry: 'src/entry/workers/compare-worker.ts', file: 'main/compare-worker.cjs' },
   pipes: { entry: 'src/entry/workers/program-worker.ts', file: 'main/program-worker.cjs' },
+  cached: { entry: 'src/entry/workers/cached-worker.ts', file: 'main/cached-worker.cjs' },
   preload: { entry: 'electron/preload/index.ts', file: 'preload/preload.cjs' },
   cli: { entry: 'src/entry/cli/index.ts', file: 'cli/cli.cjs', split: true },
 };
@@ -78,10 +79,10 @@ TARGETS.licenses = {
 export const PACKAGE_TARGETS = Object.keys(TARGETS);
 
 /** What the command line needs, and nothing of the window. */
-export const CLI_TARGETS = ['router', 'node', 'job', 'pipes', 'cli'];
+export const CLI_TARGETS = ['router', 'node', 'job', 'pipes', 'cached', 'cli'];
 
 /** What the window needs. */
-export const WINDOW_TARGETS = ['main', 'program', 'router', 'node', 'replayer', 'job', 'compare', 'pipes', 'preload', 'icon', 'renderer'];
+export const WINDOW_TARGETS = ['main', 'program', 'router', 'node', 'replayer', 'job', 'compare', 'pipes', 'cached', 'preload', 'icon', 'renderer'];
 
 /**
  * Brings build output up to date. Outputs come into place whole, so a running app never reads half a file.

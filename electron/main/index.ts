@@ -8,9 +8,10 @@ import { join, resolve } from 'node:path';
 import { app, BrowserWindow, ipcMain, Menu, session } from 'electron';
 import type { WindowChannel } from '#entry/window/contract.ts';
 import { claimDataFolder } from '#session/files/data-folder.ts';
+import { setUpCodeCache } from '#util/system/code-cache.ts';
+import { workerPath } from '#util/system/worker-path.ts';
 import { handOverText, userArguments, packArguments, needsNoValidation, userDataOf } from './launch/arguments.ts';
 import { runCliCommand, commandOf } from './launch/command-line.ts';
-import { setUpCompileCache } from './launch/compile-cache.ts';
 import { chromiumFolder, dataFolderProblem, lockProblem } from './launch/data-folder.ts';
 import { pageFilesServed } from './launch/page-files.ts';
 import { resume } from './launch/resume.ts';
@@ -88,7 +89,7 @@ function launch(): void {
   // Without its folder or its lock, Chromium keeps its own data in memory, so the window can still name the cause.
   dataProblem = dataFolderProblem(folder);
   if (!existsSync(folder) || app.requestSingleInstanceLock(packArguments(args, process.cwd())))
-    setUpCompileCache(join(folder, 'compiled'), `${outDir} ${process.versions.electron}`);
+    setUpCodeCache(workerPath(__dirname, 'cached'), folder);
   else {
     const unclaimed = lockProblem(folder, tmpdir());
     if (unclaimed === '') {

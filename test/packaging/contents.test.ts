@@ -11,7 +11,7 @@ import { fonts, NOTICES } from '#build/notices.mjs';
 import { RUN_EXTENSION } from '#session/files/file-access.ts';
 import { archive, archiveFiles, distribution, licenceFolder, resources, unpacked } from './distribution.ts';
 
-const WORKERS = ['compare', 'router', 'node', 'replayer', 'job', 'program'].map(
+const WORKERS = ['cached', 'compare', 'router', 'node', 'replayer', 'job', 'program'].map(
   (name) => `out/main/${name}-worker.cjs`,
 );
 const CLI_CHUNKS = readdirSync(new URL('../../out/cli', import.meta.url)).filter((name) => name.endsWith('.cjs'));

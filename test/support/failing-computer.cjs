@@ -49,7 +49,7 @@ function hurry() {
 
 threads.Worker = class extends threads.Worker {
   constructor(entry, options) {
-    const child = basename(entry, '-worker.cjs');
+    const child = basename(options.argv[0], '-worker.cjs');
     if (child === part && how === 'cannot-start') raise('EAGAIN', 'ERR_WORKER_INIT_FAILED');
     threads.setEnvironmentData('failing', { name: child, hung });
     super(entry, { ...options, execArgv: ['--require', __filename] });

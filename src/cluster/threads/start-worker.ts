@@ -1,6 +1,7 @@
 /** Starts threads, and notices those that hang. */
 import { getEnvironmentData, setEnvironmentData, Worker, type WorkerOptions } from 'node:worker_threads';
 import { beat, sharePulse } from '#util/pulse.ts';
+import { codeCache } from '#util/system/code-cache.ts';
 import { isThreadFailure, silenceError, threadFailure } from '#util/system/computer-failures.ts';
 import { withinAddressSpace } from './address-space.ts';
 
@@ -11,8 +12,9 @@ const CHECKS_MAX = 12;
 
 /** @throws SystemFailure if the system has no thread or address space to spare */
 export function startWorker(entry: string, options: WorkerOptions): Worker {
+  const loader = codeCache()?.loader;
   try {
-    return withinAddressSpace(options, (fitted) => new Worker(entry, fitted));
+    return withinAddressSpace(options, (fitted) => new Worker(loader ?? entry, { ...fitted, argv: [entry] }));
   } catch (error) {
     throw error instanceof Error && isThreadFailure(error) ? threadFailure('a new thread', error) : error;
   }

@@ -2,9 +2,11 @@
 /** synod: the same engine as in the app, without a window. Bundled to out/cli/cli.cjs. */
 import { writeSync } from 'node:fs';
 import manifest from '#package.json' with { type: 'json' };
+import { setUpCodeCache } from '#util/system/code-cache.ts';
 import { computerFailure } from '#util/system/computer-failures.ts';
 import { EXIT_FAILED, EXIT_OK } from '#session/launch/exit-codes.ts';
 import { exitCode, watchOutput, write } from '#session/terminal/output.ts';
+import { workerFile } from '#session/terminal/worker-file.ts';
 
 const STDERR = 2;
 
@@ -25,6 +27,7 @@ async function start(args: readonly string[]): Promise<number> {
     write(`${manifest.version}\n`);
     return EXIT_OK;
   }
+  setUpCodeCache(workerFile('cached'));
   const cli = await import('./main.ts');
   owesVerdict = cli.givesVerdict(args);
   const code = await cli.main(args);

@@ -115,14 +115,16 @@ export const window: RuleTable = {
       test: ['tidy/window.test.ts', 'the other panels and dialogs load only when they are shown'],
     },
   ],
-  'electron/main/launch/compile-cache.ts': [
+  'src/util/system/code-cache.ts': [
     {
-      rule: 'threads use the compile cache',
-      edit: ['process.env.NODE_COMPILE_CACHE = folder;', ''],
-      test: [
-        'unit/electron/main/launch/compile-cache.test.ts',
-        'the compile cache is kept for the same program and cleared for another',
-      ],
+      rule: 'compiled code is used again',
+      edit: ['file, cachedData }', 'file }'],
+      test: ['unit/util/code-cache.test.ts', 'a bundle is compiled once, and again when it changes'],
+    },
+    {
+      rule: 'compiled code belongs to one source',
+      edit: ['crc32(source, ', "crc32('', "],
+      test: ['unit/util/code-cache.test.ts', 'a bundle is compiled once, and again when it changes'],
     },
   ],
   'src/cluster/threads/spares.ts': [

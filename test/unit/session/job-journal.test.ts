@@ -40,7 +40,7 @@ it('a job whose journal meets a full disk stops, and later repeats only what was
   // This attempt ends the half line, and is cut short at the same piece.
   expect(await square(3).catch(String)).toContain('ENOSPC');
   disk.isFull = false;
-  expect(await square()).toEqual({ computed: [3, 4], results: [1, 4, 9, 16] });
+  expect(await square().catch(String)).toEqual({ computed: [3, 4], results: [1, 4, 9, 16] });
   expect(await square()).toEqual({ computed: [], results: [1, 4, 9, 16] });
 });
 

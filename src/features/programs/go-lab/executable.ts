@@ -1,8 +1,8 @@
 /** Where a lab's build is kept. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { cacheFolder } from '#util/system/cache-folder.ts';
 import { shellWord } from '#util/shell-word.ts';
 import { goLabOf, NO_SNAPSHOTS, type GoLab } from '#protocols/program/go-lab/command.ts';
 
@@ -24,12 +24,4 @@ export function runnableCommand(command: string, cwd: string): string {
   const lab = goLabOf(command);
   if (lab === null) return command;
   return shellWord(executableOf(lab, cwd), WINDOWS) + (lab.takesSnapshots ? '' : ` ${NO_SNAPSHOTS}`);
-}
-
-function cacheFolder(): string {
-  const { SYNOD_CACHE_DIR, XDG_CACHE_HOME, LOCALAPPDATA = homedir() } = process.env;
-  if (SYNOD_CACHE_DIR) return resolve(SYNOD_CACHE_DIR);
-  if (XDG_CACHE_HOME) return resolve(XDG_CACHE_HOME, 'synod');
-  if (WINDOWS) return join(LOCALAPPDATA, 'synod', 'cache');
-  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache', 'synod');
 }

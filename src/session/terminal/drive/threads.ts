@@ -6,6 +6,7 @@ import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { namedIds } from '#protocols/kit/named-text.ts';
 import { TURN_MS, type DriveRequest, type DriveResult, type DriveListener } from './drive.ts';
 import { workerFile } from '../worker-file.ts';
+import { flushCodeCache } from '#util/system/code-cache.ts';
 import { atMost } from '#util/system/turn.ts';
 import { CLEAN_UP_MS, withWorkFolder } from '../with-work-folder.ts';
 
@@ -120,6 +121,7 @@ export async function withThreadCluster<T>(
       return await use(new WatchedCluster(cluster, port1, listener));
     } finally {
       port1.close();
+      await flushCodeCache();
       await atMost(CLEAN_UP_MS, cluster.close());
     }
   }, ', or use --host inline, which needs no disk');

@@ -1,0 +1,30 @@
+// @module-tag slow
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { outDir } from '#build/setup/paths.mjs';
+
+test('a command and its threads print the same with a missing, full, damaged or unwritable code cache', () => {
+  const parent = mkdtempSync(join(tmpdir(), 'synod-code-'));
+  onTestFinished(() => rmSync(parent, { recursive: true, force: true }));
+  const folder = join(parent, 'compiled');
+  const run = () => {
+    const args = [join(outDir, 'cli', 'cli.cjs'), ...'run --until 5 --nodes 1 --seed 1'.split(' ')];
+    const env = { ...process.env, SYNOD_CACHE_DIR: parent };
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
+    return { status, stdout, stderr };
+  };
+  const written = () => readdirSync(folder).map((name) => `${name} ${statSync(join(folder, name)).mtimeMs}`);
+  const first = run();
+  expect(first).toMatchObject({ status: 0, stderr: '' });
+  const entries = written();
+  for (const name of ['cli-main', 'router-worker', 'node-worker']) expect(entries.join()).toContain(`${name}.cjs.`);
+  expect([run(), written()]).toEqual([first, entries]);
+  for (const name of readdirSync(folder)) truncateSync(join(folder, name), 500);
+  expect(run()).toEqual(first);
+  rmSync(folder, { recursive: true });
+  writeFileSync(folder, '');
+  expect(run()).toEqual(first);
+});
