@@ -3,8 +3,11 @@ import type { Reader } from './codec.ts';
 
 /** Maximum length of text decoded in one `String.fromCharCode` call, whose argument count is limited. */
 const ASCII_MAX = 4096;
-/** Reusable buffers of character codes, by length. Plain arrays are faster to pass as arguments than byte arrays. */
-const characters: (number[] | undefined)[] = [];
+/**
+ * Reusable buffers of character codes, by length. Plain arrays are faster to pass as arguments than byte arrays. The
+ * list is filled, because a long gap would turn it into a dictionary.
+ */
+const characters = new Array<number[] | undefined>(ASCII_MAX + 1).fill(undefined);
 const DELETION = literal('\u0004null');
 
 /** Converts ASCII text to bytes, which are faster to compare than characters. */
@@ -58,16 +61,15 @@ export function textIn(reader: Reader): string {
   const length = reader.uint();
   const from = reader.at;
   const to = from + length;
-  let at = length > ASCII_MAX ? from : to;
-  while (at > from && bytes[at - 1]! < 0x80) at--;
-  if (at > from || length > ASCII_MAX || to > reader.end) {
-    reader.at = start;
-    return reader.text();
+  if (length <= ASCII_MAX && to <= reader.end) {
+    const own = (characters[length] ??= new Array<number>(length).fill(0));
+    let codes = 0;
+    for (let i = 0; i < length; i++) codes |= own[i] = bytes[from + i]!;
+    reader.at = to;
+    if (codes < 0x80) return String.fromCharCode.apply(null, own);
   }
-  reader.at = to;
-  const own = (characters[length] ??= new Array<number>(length).fill(0));
-  for (let i = 0; i < length; i++) own[i] = bytes[from + i]!;
-  return String.fromCharCode.apply(null, own);
+  reader.at = start;
+  return reader.text();
 }
 
 /**

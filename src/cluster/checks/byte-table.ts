@@ -1,7 +1,7 @@
 /**
  * A fixed-size, direct-mapped cache of decoded values, keyed by their bytes, so that a broadcast is decoded once. It
- * copies nothing: it stores ranges of the current event log buffer, which is append-only, and is cleared when the
- * buffer changes. Cached values must not be mutated.
+ * copies nothing: it stores ranges of the event log's buffers, which are append-only. It keeps those of the current
+ * buffer and the one before, since a leader's save and its followers' often lie in two. Cached values must not be mutated.
  */
 
 const ROWS = 512;
@@ -14,6 +14,8 @@ const NO_WORDS = new DataView(new ArrayBuffer(0));
 export class ByteTable<T> {
   private bytes: Uint8Array = new Uint8Array(0);
   private words: DataView = NO_WORDS;
+  /** The buffer that each row's range lies in. */
+  private readonly sources = new Array<DataView>(ROWS).fill(NO_WORDS);
   private readonly starts = new Int32Array(ROWS);
   /** The length and salt of each row's byte range, packed into one integer; -1 for an empty row. */
   private readonly shapes = new Int32Array(ROWS).fill(-1);
@@ -29,11 +31,12 @@ export class ByteTable<T> {
     const shape = (to - from) * SALTS + salt;
     const row = rowOf(shape, words, from, to);
     if (this.shapes[row] !== shape) return undefined;
+    const source = this.sources[row]!;
     let at = this.starts[row]!;
     let own = from;
     for (; own + 4 <= to; own += 4, at += 4)
-      if (words.getInt32(at, true) !== words.getInt32(own, true)) return undefined;
-    for (; own < to; own++, at++) if (bytes[at] !== bytes[own]) return undefined;
+      if (source.getInt32(at, true) !== words.getInt32(own, true)) return undefined;
+    for (; own < to; own++, at++) if (source.getUint8(at) !== bytes[own]) return undefined;
     return this.values[row];
   }
 
@@ -41,6 +44,7 @@ export class ByteTable<T> {
   put(salt: number, from: number, to: number, value: T): T {
     const shape = (to - from) * SALTS + salt;
     const row = rowOf(shape, this.words, from, to);
+    this.sources[row] = this.words;
     this.starts[row] = from;
     this.shapes[row] = shape;
     this.values[row] = value;
@@ -48,9 +52,13 @@ export class ByteTable<T> {
   }
 
   private switchBuffer(bytes: Uint8Array): void {
+    for (let row = 0; row < ROWS; row++) {
+      if (this.sources[row] === this.words) continue;
+      this.sources[row] = NO_WORDS;
+      this.shapes[row] = -1;
+    }
     this.bytes = bytes;
     this.words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-    this.shapes.fill(-1);
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Ballot } from '../../paxos-family/ballot.ts';
 import { ENGINE_ALL_VIOLATIONS } from '#protocols/kit/engine.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import { readOnce } from '#util/packed.ts';
 import { readStored } from './stored.ts';
 import type { LogCommand } from '#protocols/log-service/command.ts';
 import { readRecord, slotOfRecord } from '../machine/records.ts';
@@ -143,7 +144,7 @@ interface DecodedSave {
   readonly edge: number;
 }
 
-function readSave(records: readonly Saved[]): DecodedSave {
+const readSave = readOnce((records: readonly Saved[]): DecodedSave => {
   const votes: SavedVote[] = [];
   const gone: number[] = [];
   let promised: number | null = null;
@@ -160,7 +161,7 @@ function readSave(records: readonly Saved[]): DecodedSave {
     else if (fact?.type === 'born') ({ diskId } = fact);
   }
   return { votes, gone, promised, diskId, edge };
-}
+});
 
 /** Checks a save. A promise and each vote are actions of the specification; other records are stutters. */
 export function onSave(log: LogConformance, seq: number, node: NodeId, records: readonly Saved[]): Violation | null {

@@ -89,6 +89,16 @@ describe('the cache of decoded bytes', () => {
     }
   });
 
+  it('the decoding cache keeps the values of the previous buffer, and no older ones', () => {
+    const table = new ByteTable<string>();
+    const buffer = (last: number): Uint8Array => Uint8Array.of(1, 2, 3, 4, 5, 1, 2, 3, 4, last);
+    table.get(1, buffer(5), 0, 5);
+    table.put(1, 0, 5, 'kept');
+    const next = buffer(6);
+    expect([table.get(1, next, 0, 5), table.get(1, next, 5, 10)]).toEqual(['kept', undefined]);
+    expect(table.get(1, buffer(5), 0, 5)).toBeUndefined();
+  });
+
   it('the decoding cache misses when any one byte differs', () => {
     for (let length = 1; length < 50; length++) {
       for (let at = 0; at < length; at++) {
@@ -98,6 +108,7 @@ describe('the cache of decoded bytes', () => {
         table.get(1, bytes, 0, length);
         table.put(1, 0, length, 'zeros');
         expect(table.get(1, bytes, length, 2 * length), `byte ${at} of ${length}`).toBeUndefined();
+        expect(table.get(1, bytes.slice(length), 0, length), `byte ${at} in the next buffer`).toBeUndefined();
       }
     }
   });
