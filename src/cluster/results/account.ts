@@ -8,7 +8,7 @@ import { CauseHistory } from './cause/cause-history.ts';
 import { PARTITION, undoes, type Change } from './changes.ts';
 import { GivenUpWrites } from './given-up.ts';
 import { IslandTally, type EndRecord } from './island-tally.ts';
-import type { Doubt, ServiceRecord, ServiceRequest, Situation } from './records.ts';
+import type { InDoubtVote, ServiceRecord, ServiceRequest, StateAtAct } from './records.ts';
 import type { CatchUp, FailedCheck, IslandRow, Period } from './period.ts';
 import { titleText } from './title.ts';
 
@@ -23,7 +23,7 @@ type Act = Extract<ServiceRecord, { type: 'act' }>;
 interface OpenPeriod {
   readonly from: number;
   readonly seq: number;
-  readonly before: Situation;
+  readonly before: StateAtAct;
   readonly changes: Map<string, Change>;
   last: Act;
   tallies: IslandTally[];
@@ -46,7 +46,7 @@ export class Account {
   /** Each waiting request, with the index of its period. */
   readonly #waiting = new Map<ServiceRequest, number>();
   /** Each participant's open doubt, with whether it has timed out. */
-  readonly #doubts = new Map<Doubt, boolean>();
+  readonly #doubts = new Map<InDoubtVote, boolean>();
   readonly #lags = new Map<NodeId, number>();
   /** Each server that believes that it leads, with whether it has been replaced. */
   readonly #leading = new Map<NodeId, boolean>();
@@ -302,7 +302,7 @@ export class Account {
   }
 }
 
-function kindOf(changes: readonly Change[], { topology }: Situation): Period['kind'] {
+function kindOf(changes: readonly Change[], { topology }: StateAtAct): Period['kind'] {
   // Joining two islands by a bridge ends a partition, but repairs little.
   if (changes.some(({ key }) => key === PARTITION) && bridgesOf(topology).length > 0) return 'fault';
   return (['fault', 'repair', 'setting'] as const).find((kind) => changes.some((one) => one.kind === kind)) ?? 'start';
@@ -318,7 +318,7 @@ function continues({ changes, last, isBusy, askedSinceAct }: OpenPeriod, act: Ac
   return isSameSlider && gap < SLIDER_US && askedSinceAct < SLIDER_REQUESTS && hasSameQuorums(last, act);
 }
 
-function hasSameQuorums(a: Situation, b: Situation): boolean {
+function hasSameQuorums(a: StateAtAct, b: StateAtAct): boolean {
   return a.needed === b.needed && JSON.stringify(a.islands) === JSON.stringify(b.islands);
 }
 

@@ -8,7 +8,7 @@ import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import { CUT, HEALED, PARTITION, type Change } from './changes.ts';
 import type { Island } from './period.ts';
-import type { Situation } from './records.ts';
+import type { StateAtAct } from './records.ts';
 
 const LINKS_NAMED_MAX = 4;
 const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
@@ -22,8 +22,8 @@ export interface ActWording {
 /** Without `wording`, this is the text that JSON and CSV have released as `act`. */
 export function actText(
   changes: readonly Change[],
-  before: Situation,
-  { islands, topology }: Situation,
+  before: StateAtAct,
+  { islands, topology }: StateAtAct,
   wording?: ActWording,
 ): string {
   const servers = islands.flatMap(({ nodes }) => nodes);

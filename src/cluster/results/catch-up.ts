@@ -7,7 +7,7 @@ import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol
 import { faceOf } from '#protocols/kits.ts';
 import { canReachEachOther } from '../world/open-links.ts';
 import type { Island } from './period.ts';
-import type { AddRecord, Situation } from './records.ts';
+import type { AddRecord, StateAtAct } from './records.ts';
 
 /** Slots as ranges with both ends, so that a long absence takes no more room than a short one. Immutable. */
 type Slots = readonly (readonly [first: number, last: number])[];
@@ -111,7 +111,7 @@ export class CatchUpWatch {
   }
 
   /** Starts counting anew at an act, and returns who has to catch up. */
-  atAct(world: World, islands: readonly Island[]): Situation['behind'] {
+  atAct(world: World, islands: readonly Island[]): StateAtAct['behind'] {
     const face = faceOf(this.#protocol);
     // A program that decides values need not tell a node what it has missed.
     const isLearner = (node: NodeId): boolean =>

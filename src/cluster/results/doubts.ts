@@ -2,14 +2,14 @@ import type { RunEvent } from '../events/events.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';
-import type { AddRecord, Doubt } from './records.ts';
+import type { AddRecord, InDoubtVote } from './records.ts';
 
 /** Follows each participant from its yes until it learns the transaction's outcome. */
 export class DoubtWatch {
   readonly #protocol: AnyProtocol;
   readonly #add: AddRecord;
   /** By `keyOf`. */
-  readonly #doubts: Map<number, Doubt>;
+  readonly #doubts: Map<number, InDoubtVote>;
 
   constructor(protocol: AnyProtocol, add: AddRecord, from?: DoubtWatch) {
     this.#protocol = protocol;

@@ -3,7 +3,7 @@ import type { RowCauses } from './cause/cause.ts';
 import { FateTally, NONE, toldOf, withItem } from './fates.ts';
 import { Latencies } from './latencies.ts';
 import type { DiskLoss, Blocked, Discards, DiscardStep, Island, IslandRow, Repeat, ToldValue, Wait } from './period.ts';
-import type { Doubt, ServiceRecord, ServiceRequest } from './records.ts';
+import type { InDoubtVote, ServiceRecord, ServiceRequest } from './records.ts';
 
 const DISCARD_STEPS_MAX = 30;
 
@@ -17,7 +17,7 @@ class BlockedTally {
   #least = Infinity;
   #most = 0;
 
-  add({ node, slot, value, at }: Doubt, now: number): void {
+  add({ node, slot, value, at }: InDoubtVote, now: number): void {
     if (!this.#slots.has(slot)) this.#transactions = withItem(this.#transactions, { value, isOwn: false });
     this.#slots.add(slot);
     this.#nodes.add(node);
@@ -126,7 +126,7 @@ export class IslandTally {
   row(
     own: readonly ServiceRequest[],
     earlier: readonly ServiceRequest[],
-    doubts: readonly Doubt[],
+    doubts: readonly InDoubtVote[],
     now: number,
   ): Omit<IslandRow, 'catchUps' | 'behind' | 'incumbents' | 'claimants' | 'givenUp' | keyof RowCauses> {
     const waits = own.filter(({ isRead }) => !isRead).map(({ at }) => now - at);

@@ -39,7 +39,7 @@ interface Decision {
 }
 
 /** A participant has said yes at the time `at`, and can neither commit nor abort by itself. */
-export interface Doubt {
+export interface InDoubtVote {
   readonly node: NodeId;
   readonly coordinator: NodeId;
   readonly at: number;
@@ -91,16 +91,16 @@ export type RecordBody =
       readonly operations: readonly ToldValue[];
     }
   /** `isOverdue` is set each time that the participant times out. */
-  | { readonly type: 'doubt'; readonly doubt: Doubt; readonly isOverdue: boolean }
+  | { readonly type: 'doubt'; readonly doubt: InDoubtVote; readonly isOverdue: boolean }
   /** The participant has learned the outcome, or lost its disk. */
-  | { readonly type: 'resolved'; readonly doubt: Doubt; readonly hasLearned: boolean }
+  | { readonly type: 'resolved'; readonly doubt: InDoubtVote; readonly hasLearned: boolean }
   | { readonly type: 'dropped' }
   | ({ readonly type: 'causes' } & Diagnosis)
   | { readonly type: 'violation'; readonly found: FailedCheck }
-  | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & Situation);
+  | ({ readonly type: 'act'; readonly changes: readonly Change[]; readonly crashed: NodeId | null } & StateAtAct);
 
 /** The cluster as an act has left it. */
-export interface Situation {
+export interface StateAtAct {
   readonly islands: readonly Island[];
   readonly topology: Topology;
   readonly isByHand: boolean;

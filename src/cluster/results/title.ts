@@ -6,9 +6,9 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { actText, ownersOf } from './act-text.ts';
 import type { Change } from './changes.ts';
 import type { Island } from './period.ts';
-import type { Situation } from './records.ts';
+import type { StateAtAct } from './records.ts';
 
-export function titleText(changes: readonly Change[], before: Situation, after: Situation): string {
+export function titleText(changes: readonly Change[], before: StateAtAct, after: StateAtAct): string {
   // Fitting the timers changes up to six at once. Changes with equal texts are told as one.
   const hasMany = changes.filter(({ isLongerTimer }) => isLongerTimer).length > 1;
   const told = changes.map((one) => (hasMany && one.isLongerTimer ? { ...one, text: 'timers lengthened' } : one));
