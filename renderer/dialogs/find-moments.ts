@@ -8,7 +8,6 @@ import { BriefLog } from '#view/model/node-log/brief-log.ts';
 import { LineWriter } from '#view/model/node-log/line-text.ts';
 import type { LogLine } from '#view/model/node-log/line.ts';
 import { LogLines } from '#view/model/node-log/log-lines.ts';
-import { shownText } from '#view/model/withheld.ts';
 import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/world/place.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
@@ -75,7 +74,7 @@ export function sentenceEntries(
     .reverse()
     .map((line, i) => ({
       id: `sentence ${i}`,
-      title: shownText(briefText(world, line), run.withholds),
+      title: briefText(world, line, run.withholds),
       kind: whenText(run, line),
       perform: () => timeline.seekStep(line.end),
     }));

@@ -83,9 +83,8 @@ const failure = computed(() => {
   }
   const incident = run.playing ? null : timeline.shownIncident;
   if (incident === null) return null;
-  const { headline, steps } = incident;
-  const brief = headline.length < HEADLINE_MAX ? headline : headline.split(': ')[0]!;
-  return { title: brief, facts: steps.map(({ text }) => text) };
+  const { headline, brief = headline, steps } = incident;
+  return { title: headline.length < HEADLINE_MAX ? headline : brief, facts: steps.map(({ text }) => text) };
 });
 const statement = computed(() =>
   run.withholds

@@ -145,7 +145,7 @@ export class Announcer {
     const islands = world.groups.map((group) =>
       withholds
         ? nodeList(group)
-        : `${nodeList(group)}: ${introducedStatus(world, islandStatus(world, group), hidden).verdict}`,
+        : `${nodeList(group)}: ${introducedStatus(islandStatus(world, group), hidden).verdict}`,
     );
     return [`The network is partitioned. ${islands.join('; ')}.`];
   }

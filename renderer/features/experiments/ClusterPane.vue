@@ -10,7 +10,7 @@ import { capital } from '#util/format.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import RealityChip from '#renderer/components/RealityChip.vue';
 import IconButton from '#renderer/components/IconButton.vue';
-import { withoutGoal } from '#view/model/withheld.ts';
+import { plural, pluralOf } from '#util/plural.ts';
 import { slotWord } from '#view/model/words.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
@@ -81,8 +81,10 @@ const slotText = computed(() =>
 const tally = computed(() => {
   if (votes.value === null) return '';
   const { stage: at, given, needed } = votes.value;
-  const count = `${outOf(given.length, needed)} ${at === 'promised' && scope.run.face.phases ? 'promises' : 'votes'}`;
-  return notes.withholds ? withoutGoal(count) : at === 'chosen' ? scope.run.face.words.chosen : count;
+  const noun = at === 'promised' && scope.run.face.phases ? 'promise' : 'vote';
+  // The size of a quorum may be the question.
+  if (notes.withholds) return plural(given.length, noun);
+  return at === 'chosen' ? scope.run.face.words.chosen : `${outOf(given.length, needed)} ${pluralOf(noun)}`;
 });
 
 function showTab(tab: string): void {

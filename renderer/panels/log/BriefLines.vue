@@ -5,7 +5,6 @@ import { computed, ref } from 'vue';
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { headingOf, spansOf, subjectsText, type BriefLine, type Span } from '#view/model/node-log/brief-line.ts';
-import { shownText } from '#view/model/withheld.ts';
 import { entryInk } from '#view/picture/inks.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
@@ -47,7 +46,7 @@ function partOf(world: World, { tone }: BriefLine, { text, word }: Span) {
   if (typeof word !== 'string' && 'value' in word)
     return { text, ink: `var(${entryInk(world, { ...word, rank: word.rank ?? null })})` };
   if (typeof word !== 'string') return { text, isName: 'node' in word };
-  if (tone === 'act') return { text: shownText(text, run.withholds) };
+  if (tone === 'act') return { text };
   // Ranks and slots have tooltips.
   return run.face.explain(text);
 }
@@ -57,7 +56,7 @@ const items = computed(() => {
   return lines.map((line, at) => {
     const isAhead = line.seq >= moment;
     const world = worlds[isAhead ? 1 : 0];
-    const { words, role, reason, remark, again } = line.tell(world);
+    const { words, role, reason, remark, again } = line.tell(world, run.withholds);
     const heading = headingOf(world, line);
     const begins = heading !== '' && heading !== latestHeading;
     if (begins) latestHeading = heading;

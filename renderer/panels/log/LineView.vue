@@ -5,7 +5,7 @@ import { shownSentence, type LogRow } from '#view/text/log.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';
-import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
+import { ANSWER_FIRST, withheldSentence } from '#view/model/withheld.ts';
 import { usePlaces } from '../../stores/places.ts';
 import { useRun } from '../../stores/run.ts';
 import SentenceText from './SentenceText.vue';
@@ -27,8 +27,9 @@ defineEmits<{ pick: [] }>();
 const run = useRun();
 const places = usePlaces();
 const isStep = computed(() => props.kind !== 'act' && props.kind !== 'violation');
-const shown = (text: string, isVerdict: boolean): string =>
-  run.withholds && isVerdict ? ANSWER_FIRST : shownText(text, run.withholds);
+const text = computed(() => (run.withholds && props.kind === 'violation' ? ANSWER_FIRST : props.words.text));
+const sentenceOf = (row: LogRow): string =>
+  (run.withholds && withheldSentence(row)) || shownSentence(run.protocol, row);
 </script>
 
 <template>
@@ -51,16 +52,14 @@ const shown = (text: string, isVerdict: boolean): string =>
       <span v-if="isStep && node !== null" class="who">{{ nameOf(node) }}</span>
       <span v-if="isStep" class="role">{{ words.role }}</span>
       <span class="text"
-        ><SentenceText :text="shown(words.text, kind === 'violation')" /><span v-if="where" class="where">{{
-          ` (${where})`
-        }}</span
+        ><SentenceText :text="text" /><span v-if="where" class="where">{{ ` (${where})` }}</span
         ><span v-if="words.remark" class="remark">{{ ` ${words.remark}` }}</span></span
       >
     </button>
     <ol v-if="events !== null" class="events selectable" aria-label="Events of this line">
       <li v-for="row in events" :key="row.event.seq" :class="{ later: row.event.seq >= (run.past?.seq ?? Infinity) }">
         <span class="time">{{ places.ofEvent(row.event, 3) }}</span>
-        <SentenceText :text="shown(shownSentence(run.protocol, row), row.event.type === 'violation')" />
+        <SentenceText :text="sentenceOf(row)" />
       </li>
     </ol>
   </div>

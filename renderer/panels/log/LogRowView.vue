@@ -3,7 +3,7 @@ import { ArrowDownLeft, ArrowUpRight, CircleSlash, Copy, Crown, Hand, Hourglass,
 import { computed, type Component } from 'vue';
 import type { LogRow } from '#view/text/log.ts';
 import type { EventType } from '#cluster/events/events.ts';
-import { ANSWER_FIRST, shownText } from '#view/model/withheld.ts';
+import { withheldSentence } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
 import SentenceText from './SentenceText.vue';
@@ -37,8 +37,7 @@ const eventIcons: Partial<Record<EventType, Component>> = {
 const flying: readonly EventType[] = ['send', 'duplicate', 'held', 'retimed', 'waiting', 'resent'];
 const inFlight = computed(() => flying.includes(props.row.event.type));
 const icon = computed(() => eventIcons[props.row.event.type] ?? logGroupStyles[props.row.group].icon);
-const isWithheld = computed(() => run.withholds && props.row.event.type === 'violation');
-const shown = computed(() => (isWithheld.value ? ANSWER_FIRST : shownText(props.text, run.withholds)));
+const shown = computed(() => (run.withholds && withheldSentence(props.row)) || props.text);
 const tone = computed(() => {
   const { type } = props.row.event;
   if (type === 'lost' || type === 'crash' || type === 'powerCut') return 'bad';

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 /** A node's memory beside its disk, its timers and faults, and what a program has printed. */
 import { computed } from 'vue';
-import { diskTexts } from '#cluster/events/fault-text.ts';
+import { diskText, isUnsafeStart, withVerdict } from '#cluster/events/fault-text.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { shownText } from '#view/model/withheld.ts';
 import { stableObject } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';
 import NodeFaults from '../settings/NodeFaults.vue';
@@ -24,9 +23,11 @@ const facts = stableObject(() => {
   if (world === undefined) return null;
   const { up, incarnation, disk } = world;
   const timers = up ? [...world.timers.keys()].map((name) => run.protocol.describeTimer(name)).join('; ') : '';
+  const isUnsafe = !run.withholds && isUnsafeStart(disk);
   return {
-    start: incarnation <= 1 ? 'first start, new disk' : `start ${incarnation}, ${diskTexts[disk]}`,
-    isUnsafe: disk !== 'new' && disk !== 'kept',
+    start:
+      incarnation <= 1 ? 'first start, new disk' : withVerdict(`start ${incarnation}, ${diskText(disk)}`, isUnsafe),
+    isUnsafe,
     timers: timers === '' ? 'no timer is set' : `timers: ${timers}`,
   };
 });
@@ -35,7 +36,7 @@ const facts = stableObject(() => {
 <template>
   <div class="details flex-column" tabindex="0" role="group" :aria-label="`Details of ${nameOf(node)}`">
     <div v-if="facts !== null" class="facts small-print">
-      <span :class="{ unsafe: facts.isUnsafe }">{{ shownText(facts.start, run.withholds) }}</span>
+      <span :class="{ unsafe: facts.isUnsafe }">{{ facts.start }}</span>
       <span v-if="!isOpaque">{{ facts.timers }}</span>
     </div>
     <ClientFacts v-if="isClient(node)" :node="node" />

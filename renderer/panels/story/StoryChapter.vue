@@ -5,7 +5,6 @@ import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { tellPeriod } from '#view/results/period-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { isVerdict } from '#view/model/node-log/brief-line.ts';
-import { shownText } from '#view/model/withheld.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';
 import { useTimeline } from '../../stores/timeline.ts';
@@ -58,7 +57,7 @@ watch(showsLines, async (isOpen) => {
           :aria-expanded="canUnfold ? isUnfolded : undefined"
           @click="canUnfold ? (isUnfolded = !isUnfolded) : seek()"
         >
-          <NodeText :text="shownText(period.title, run.withholds)" />
+          <NodeText :text="period.title" />
           <component :is="isUnfolded ? ChevronDown : ChevronRight" v-if="canUnfold" aria-hidden="true" />
         </button>
       </h3>

@@ -2,7 +2,7 @@
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { countTexts } from '#view/model/islands.ts';
+import { headCountText } from '#view/model/islands.ts';
 import { captionOf } from '#view/stage/captions.ts';
 import { openMenuOf } from '../gestures/subject.ts';
 import type { IslandView } from '../scene.ts';
@@ -11,7 +11,7 @@ const props = defineProps<{ island: IslandView; fontSize: number }>();
 
 const name = computed(() => {
   const { nodes, status } = props.island;
-  return `Island of ${nodeList(nodes)}: ${[countTexts(status)[0], status.verdict].filter(Boolean).join(', ')}`;
+  return `Island of ${nodeList(nodes)}: ${[headCountText(status), status.verdict].filter(Boolean).join(', ')}`;
 });
 
 const caption = computed(() => captionOf(props.island.status, props.fontSize, props.island.captionWidth));

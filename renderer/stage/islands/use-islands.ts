@@ -43,7 +43,7 @@ export function useIslands({ shown, layout, preview, held, regroup }: IslandOpti
           key,
           // An island that is dimmed would need its caption.
           status: {
-            ...introducedStatus(run.world!, status, lesson.hidden),
+            ...introducedStatus(status, lesson.hidden),
             ...(lesson.hides('islands') && { able: true }),
           },
           captionWidth: Math.round(place === undefined ? PREVIEW_CAPTION : place.caption.right - place.caption.left),

@@ -19,21 +19,30 @@ type Intervention =
   | Fault
   | EventOf<'added' | 'removed' | 'powerCut' | 'stopping' | 'byHand' | 'client' | 'configure' | 'tcpEnded'>;
 
-export const diskTexts: Readonly<Record<DiskAtStart, string>> = {
+const diskTexts: Readonly<Record<DiskAtStart, string>> = {
   new: 'with a new disk',
   kept: 'with its disk intact',
-  'last-lost': 'without its last save: unsafe',
-  'last-torn': 'with its last save torn: unsafe',
-  erased: 'with an erased disk: unsafe',
+  'last-lost': 'without its last save',
+  'last-torn': 'with its last save torn',
+  erased: 'with an erased disk',
 };
 
 /** Says what a restarted node finds on its disk. @param lost what its crash has lost */
 export function diskText(disk: DiskAtStart, { synced, unsynced }: LostSaves = { synced: 0, unsynced: 0 }): string {
   if (disk !== 'kept') return diskTexts[disk];
-  if (synced > 0) return `without ${plural(synced, 'save')} that its disk had reported as synced: unsafe`;
+  if (synced > 0) return `without ${plural(synced, 'save')} that its disk had reported as synced`;
   // Nothing was promised on these saves, so the released sentence was not wrong.
   if (unsynced > 0 && !usesReleasedWording()) return `without ${plural(unsynced, 'save')} that it had not synced yet`;
   return diskTexts.kept;
+}
+
+/** Whether a restarted node has lost something that it may have promised. A question hides this verdict. */
+export function isUnsafeStart(disk: DiskAtStart, lost?: LostSaves): boolean {
+  return disk === 'kept' ? (lost?.synced ?? 0) > 0 : disk !== 'new';
+}
+
+export function withVerdict(text: string, isUnsafe: boolean): string {
+  return isUnsafe ? `${text}: unsafe` : text;
 }
 
 /** What happened to a node, in the fewest words. Screen readers hear these, too. */
@@ -50,11 +59,15 @@ export function errorText(error: string): string {
   return isDiskFull(error) ? plainText(error) : withoutTrace(error);
 }
 
-/** The sentence of the log: `n2 restarted with its disk intact`. */
-export function faultSentence(event: Intervention, lost?: LostSaves): string {
+/** The sentence of the log: `n2 restarted with its disk intact`. @param withholds whether to leave out verdicts */
+export function faultSentence(event: Intervention, lost?: LostSaves, withholds = false): string {
   switch (event.type) {
     case 'start':
-      return `${nameOf(event.node)} ${event.disk === 'new' ? 'started' : `restarted ${diskText(event.disk, lost)}`}`;
+      if (event.disk === 'new') return `${nameOf(event.node)} started`;
+      return withVerdict(
+        `${nameOf(event.node)} restarted ${diskText(event.disk, lost)}`,
+        !withholds && isUnsafeStart(event.disk, lost),
+      );
     case 'added':
     case 'removed':
       return nodeChanges[event.type](event.node);

@@ -1,6 +1,6 @@
 /** Finds what the user or a scenario does to the cluster. One act consists of one or more changes. */
 import type { RunEvent } from '../events/events.ts';
-import { diskTexts, faultSentence } from '../events/fault-text.ts';
+import { diskText, faultSentence } from '../events/fault-text.ts';
 import { settingChanges, type Settings, type SettingsEvent } from './setting-changes.ts';
 import type { World } from '../world/world.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
@@ -120,7 +120,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
       return ofNode(event.node, 'fault', world.nodes.get(event.node)?.isUnpowered ? 'lost power' : crashed);
     }
     case 'start': {
-      const disk = event.disk === 'kept' || event.disk === 'new' ? '' : ` ${diskTexts[event.disk].split(':')[0]}`;
+      const disk = event.disk === 'kept' || event.disk === 'new' ? '' : ` ${diskText(event.disk)}`;
       return old.down.includes(event.node) ? ofNode(event.node, 'repair', `restarted${disk}`) : [];
     }
     case 'added':

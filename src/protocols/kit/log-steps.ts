@@ -83,8 +83,15 @@ export interface VoteCast {
   readonly isPreVote: boolean;
   /** The rule by which it refused, as a clause; `null` if it agreed. */
   readonly refusal: string | null;
+  /** The rule in a few words, for a narrow cell: `granted a lease`. */
+  readonly gist?: string;
   /** The candidate for whom it votes instead, where votes pass among all. */
   readonly instead?: NodeId;
+}
+
+/** Words a refusal around its gist. */
+export function refusing(subject: string, gist: string, rest = ''): Pick<VoteCast, 'refusal' | 'gist'> {
+  return { refusal: `${subject} ${gist}${rest}`, gist };
 }
 
 /** Reads the request of an event. What only a step can ask for is not among the requests that a user may send. */

@@ -9,7 +9,7 @@ import type {
   FaceServer,
   ReplyTally,
 } from '../kit/face/face.ts';
-import { headCount, tallied } from '../kit/face/phrases.ts';
+import { headCount, needing, tallied, unableTo } from '../kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '../kit/protocol.ts';
 import { majorityOf } from '../kit/votes/quorum.ts';
 import type { Rank } from '../kit/votes/rank.ts';
@@ -102,15 +102,16 @@ export function majorityIsland(
   const hasNonVoting = all.some(({ view }) => view?.replica?.memberStatus === 'non-voting');
   const leaderless = servers.every(({ leads }) => leads === null);
   const obstacle = able || missing > 0 ? undefined : isLinked(true) ? '100 % loss' : 'cuts leave no majority';
-  const unable = obstacle === undefined ? 'cannot commit' : `cannot commit: ${obstacle}`;
   return {
-    ...headCount(shares, hasNonVoting ? 'voter' : voter, goal),
-    ...(groups.length === 1 ? { needed: `${goal} needed`, missing } : { needed: 'a majority of each needed' }),
+    ...headCount(shares, hasNonVoting ? 'voter' : voter),
+    ...(groups.length === 1
+      ? { ...needing(goal, able), missing }
+      : { needed: 'a majority of each needed', needs: 'needs a majority of each' }),
     strength: present.length,
     able,
     leaderless,
-    obstacle,
-    verdict: !able ? unable : leaderless ? 'can elect a leader' : 'can commit',
+    verb: 'commit',
+    ...(able ? { verdict: leaderless ? 'can elect a leader' : 'can commit' } : unableTo('commit', obstacle)),
   };
 }
 

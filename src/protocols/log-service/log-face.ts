@@ -1,4 +1,4 @@
-import { phrase, say } from '../kit/face/claim.ts';
+import { inSentences, phrase, say } from '../kit/face/claim.ts';
 import type { FaceCluster, Face, LabelledValue, FaceHeadline, FaceServer } from '../kit/face/face.ts';
 import { haveStatus, leads } from '../kit/face/phrases.ts';
 import { compareRanks } from '../kit/votes/rank.ts';
@@ -31,9 +31,9 @@ export function leaderHeadline(face: Face, cluster: FaceCluster, pending: number
   const flight =
     pending <= 0 ? '' : pending === 1 ? ` One${more} is on the way.` : ` ${pending}${more} are on the way.`;
   const nodes = others.map(({ node }) => node);
-  const deposed = nodes.length === 0 ? '' : say` ${haveStatus({ nodes, status: 'deposed' })}.`;
+  const deposed = nodes.length === 0 ? say`` : say`${haveStatus({ nodes, status: 'deposed' })}.`;
   return {
     what: say`${leads({ rank: leader!.leads }, face)}.`,
-    why: say`${progress({ count }, face)}${flight}${deposed}`,
+    why: inSentences(say`${progress({ count }, face)}${flight}`, deposed),
   };
 }

@@ -54,6 +54,12 @@ export const elections: ElectionReader<MultiPaxosMessage> = {
     if (message.type !== 'prepare' && message.type !== 'prevote') return null;
     return { stage: message.type === 'prepare' ? 'vote' : 'pre-vote', rank: message.ballot, slot: 0 };
   },
+  asking(message) {
+    if (message.type === 'prepare')
+      return `asks for a promise of ${formatBallot(message.ballot)} from slot ${message.from} on`;
+    if (message.type !== 'prevote') return null;
+    return `asks who else misses the leader, to campaign with ${formatBallot(message.ballot)}`;
+  },
   answer(message) {
     if (message.type === 'promise') return 'granted';
     if (message.type === 'prevoted') return message.granted ? 'granted' : { rule: 'has leader' };

@@ -142,6 +142,7 @@ function election(replica: ReplicaView): ElectionStatus | null {
         have: candidacy.promises.length,
         goal: candidacy.goal,
         isPreVote: false,
+        noun: 'promise',
       };
 }
 

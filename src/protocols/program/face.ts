@@ -48,6 +48,7 @@ function island({ servers, voters, config }: FaceCluster, nodes: readonly NodeId
   return {
     ...headCount([{ members: voters, counted }], 'server'),
     needed: '',
+    verb: 'decide',
     strength: counted.length,
     able,
     ...(able ? { verdict: noun } : { verdict: `no ${noun}`, obstacle: `no ${noun}` }),

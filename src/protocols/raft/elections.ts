@@ -23,6 +23,11 @@ export const elections: ElectionReader<RaftMessage> = {
     if (message.type !== 'request-vote' && message.type !== 'pre-vote') return null;
     return { stage: message.type === 'pre-vote' ? 'pre-vote' : 'vote', rank: { round: message.term, node }, slot: 0 };
   },
+  asking(message) {
+    if (message.type === 'pre-vote') return `asks who would vote for it in term ${message.term}`;
+    if (message.type !== 'request-vote') return null;
+    return `asks for a vote in term ${message.term}${message.transfer ? ', for the leader hands over' : ''}`;
+  },
   answer(message, canvass) {
     if (message.type === 'vote') return 'granted';
     if (message.type === 'refuse')

@@ -281,6 +281,7 @@ export const raftFace: Face = {
   now,
   readableValue: commandOfClient,
   pill,
+  rankedPills: ['request-vote', 'vote', 'refuse'],
   owner: ownerBy<RaftMessage['type']>(
     ['request-vote', 'append-entries', 'install-snapshot'],
     ['vote', 'appended', 'mismatch', 'refuse'],

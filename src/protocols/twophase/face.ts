@@ -1,4 +1,5 @@
 /** The vocabulary, headlines and tables of two-phase commit. */
+import { plural } from '#util/plural.ts';
 import {
   withoutRanks,
   type FaceCluster,
@@ -12,7 +13,7 @@ import {
 } from '../kit/face/face.ts';
 import { joined, phrase, say, type MissingVote, type Statement } from '../kit/face/claim.ts';
 import { nodeList } from '../kit/face/listing.ts';
-import { haveStatus, headCount } from '../kit/face/phrases.ts';
+import { haveStatus, headCount, needing } from '../kit/face/phrases.ts';
 import { nameOf, type NodeId, type SlotView } from '../kit/protocol.ts';
 import { namesOf } from '../kit/rules/rules.ts';
 import { rules, waitText, type TwoPhaseMessage, type TwoPhaseSlot } from './machine.ts';
@@ -81,20 +82,22 @@ function island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus {
     servers[0]!.view?.slots.some((slot) => at(slot)!.stage === 'asked') &&
     !servers.some(({ isSaving }) => isSaving) &&
     committable(cluster, nodes) === undefined;
+  const isCut = missing.some((node) => here.includes(node));
+  const lack = !here.includes(coordinator) ? 'no coordinator' : isCut ? 'links cut' : null;
+  const verb = lacksYes || refuser ? 'decide' : 'commit';
+  const briefVerdict = able ? `can ${verb}` : obstacle === undefined ? 'cannot commit' : 'blocked';
+  const reason = able ? '' : obstacle === undefined ? ` without ${lacks}` : `: ${obstacle}`;
   return {
     strength: here.length,
     able,
-    needed: !here.includes(coordinator)
-      ? 'no coordinator'
-      : missing.some((node) => here.includes(node))
-        ? 'links cut'
-        : 'all needed',
+    ...(lack === null ? needing('all', able) : { needed: lack, needs: lack }),
     ...headCount([{ members, counted: members.filter((node) => here.includes(node)) }], 'participant'),
     obstacle,
-    verdict: able ? 'can commit' : obstacle === undefined ? `cannot commit without ${lacks}` : `blocked: ${obstacle}`,
+    verb,
+    briefVerdict,
+    verdict: `${briefVerdict}${reason}`,
     ...(last && { finishing: { slot: last.slot, rank: null } }),
-    ...(lacksYes && { verdict: 'can decide' }),
-    ...(refuser && { verdict: `can decide: ${nameOf(refuser)} will say no`, isStalled: true }),
+    ...(refuser && { verdict: `${briefVerdict}: ${nameOf(refuser)} will say no`, isStalled: true }),
   };
 }
 
@@ -114,12 +117,12 @@ function now(cluster: FaceCluster, slot: number): FaceHeadline | null {
     const found = view?.slots.find((one) => one.slot === slot);
     const wait = responsive && found && waitOf(cluster, found, node);
     if (!wait || wait.text === '') continue;
-    const what = say`${nameOf(node)} ${wait}.`;
-    if (node === coordinator.node) return { what, why: say`Everybody has to say yes.` };
-    if (isOutcomeArriving(cluster, node, slot)) return { what, why: say`The outcome is on its way.`, urgent: true };
+    const line = { what: say`${nameOf(node)} ${wait}.`, subject: node };
+    if (node === coordinator.node) return { ...line, why: say`Everybody has to say yes.` };
+    if (isOutcomeArriving(cluster, node, slot)) return { ...line, why: say`The outcome is on its way.`, urgent: true };
     const down = coordinator.up ? '' : say`, and ${haveStatus({ nodes: [coordinator.node], status: 'down' })}`;
     return {
-      what,
+      ...line,
       why: say`It can neither commit nor abort: only the coordinator can tell it which${down}.`,
       urgent: true,
     };
@@ -128,11 +131,13 @@ function now(cluster: FaceCluster, slot: number): FaceHeadline | null {
 }
 
 /** Returns the coordinator's proposal and its count of yes votes. */
-function pendingProposal({ servers }: FaceCluster, slot: SlotView): PendingProposal | null {
+function pendingProposal({ servers }: FaceCluster, slot: SlotView, hidesGoal = false): PendingProposal | null {
   const { stage, value, missing } = at(slot)!;
   const [have, goal] = [servers.length - 1 - missing.length, servers.length - 1];
-  const text = `${have} of ${goal} votes`;
-  return stage === 'asked' ? { value, instead: null, bound: null, have, goal, text, brief: text } : null;
+  const text = hidesGoal ? plural(have, 'vote') : `${have} of ${goal} votes`;
+  return stage === 'asked'
+    ? { value, instead: null, bound: null, have, goal, text, brief: text, isTallied: true }
+    : null;
 }
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
@@ -262,4 +267,5 @@ export const twophaseFace: Face = {
   now,
   island,
   stuck: 'nothing can be committed',
+  stuckAfterDecision: 'nothing more can be committed',
 };

@@ -23,6 +23,12 @@ export const elections: ElectionReader<ZabMessage> = {
     if (message.type !== 'vote' || message.mode !== 'looking' || message.choice.leader !== node) return null;
     return { stage: 'nomination', rank: { round: message.round, node }, slot: 0 };
   },
+  asking(message, from) {
+    if (message.type === 'new-epoch') return `proposes epoch ${message.epoch}`;
+    if (message.type !== 'vote' || message.mode !== 'looking') return null;
+    const { leader } = message.choice;
+    return leader === 0 ? 'asks who leads' : `votes for ${leader === from ? 'itself' : nameOf(leader)}`;
+  },
   answer(message, { request }) {
     if (request.type === 'vote') return message.type === 'vote' ? preference(message, request) : null;
     if (message.type === 'ack-epoch') return message.counts ? 'granted' : { rule: 'already voted' };

@@ -206,6 +206,7 @@ export const zabFace: Face = {
   now,
   readableValue: readable,
   pill,
+  rankedPills: ['new-epoch', 'ack-epoch', 'new-leader', 'ack'],
   owner: ownerBy<ZabMessage['type']>(
     ['new-epoch', 'trunc', 'diff', 'snap', 'new-leader', 'propose', 'commit', 'up-to-date'],
     ['follower-info', 'ack-epoch', 'ack'],

@@ -1,5 +1,5 @@
 import type { ChosenWorld, World } from '#cluster/world/world.ts';
-import { coloured, joined, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
+import { coloured, inSentences, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
 import { hidesVotes, type Face } from '#protocols/kit/face/face.ts';
 import { haveStatus, leads, sharesText, shortList, wantedValue } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
@@ -13,7 +13,7 @@ import { hasteHint, unlabelledLine } from './deciding-line.ts';
 import { carrierOf } from './entries.ts';
 import { canStill, finishingOn } from './finishing.ts';
 import { groundsOf, quorumVoted, type Grounds } from './grounds.ts';
-import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
+import { islandStatus, lastChance, leaderObstacle, noIslandCan } from './islands.ts';
 import { leaderOf } from './leader.ts';
 import { overwriteLine } from './overwrite.ts';
 import { adopted, adoptionReason, althoughWanted, leadersAdoption, ownValue, slotSuffix } from './phases.ts';
@@ -46,6 +46,8 @@ export interface HeadlineText {
   readonly why: string;
   readonly value?: string;
   readonly claims: readonly Claim[];
+  /** All of it, in parts that can be left out one by one. */
+  readonly sentences: readonly Statement[];
 }
 
 interface HeadlineDraft extends Partial<Pick<HeadlineText, 'tone' | 'value'>> {
@@ -79,8 +81,16 @@ export function headlineOf(
     tone = 'open',
     value,
   } = draftOf(world, slot, picked, fast, rivals, causes) ?? idleLine(slot, scripted);
-  const { claims } = joined([lead, what, why]);
-  return { lead: lead.text, tone, rest: what.text, why: why.text, claims, ...(value !== undefined && { value }) };
+  const { claims, sentences } = inSentences(lead, what, why);
+  return {
+    lead: lead.text,
+    tone,
+    rest: what.text,
+    why: why.text,
+    claims,
+    sentences,
+    ...(value !== undefined && { value }),
+  };
 }
 
 function draftOf(
@@ -112,7 +122,7 @@ function draftOf(
     .sort((a, b) => a - b);
   const disks = say`${haveStatus({ nodes: saving, status: 'saving' }, shortList)}.`;
   // A node's view lags one step while the node waits for its disk.
-  if (!isLog && saving.some((node) => own === null || own.what.text.startsWith(`${nameOf(node)} `)))
+  if (!isLog && saving.some((node) => own === null || own.subject === node))
     return {
       what: disks,
       why: face.isOpaque ? say`` : say`A step counts only when it is saved. Until then, a crash would undo it.`,
@@ -125,8 +135,8 @@ function draftOf(
   if (leader && obstacle) return { what: say`${leads(leader, face)} but ${obstacle.brief}.`, why: obstacle.why };
   const line: HeadlineDraft = isLog && !fast && !own.urgent ? slotLine(world, face, slot, own) : own;
   const adoption = isLog && !fast && !picked ? leadersAdoption(world) : undefined;
-  if (adoption !== undefined) return { ...line, why: say`${adoptionReason(adoption, face)} ${line.why}` };
-  return saving.length > 0 && !fast && line.tone === undefined ? { ...line, why: say`${line.why} ${disks}` } : line;
+  if (adoption !== undefined) return { ...line, why: inSentences(adoptionReason(adoption, face), line.why) };
+  return saving.length > 0 && !fast && line.tone === undefined ? { ...line, why: inSentences(line.why, disks) } : line;
 }
 
 /** The headline for an island that could decide, and is held up. */
@@ -187,7 +197,7 @@ function slotLine(world: World, face: Face, slot: number, usual: HeadlineDraft):
   if (term === null || !isSlotRecent(world, slot)) return usual;
   if (chosen !== undefined && chosen.seq > term.seq) {
     const hasRival = world.terms.some((other) => other.until === null && other !== term);
-    return { ...chosenLine(world, face, chosen), ...(hasRival && { why: say`${usual.what} ${usual.why}` }) };
+    return { ...chosenLine(world, face, chosen), ...(hasRival && { why: inSentences(usual.what, usual.why) }) };
   }
   const tally = tallyAt(world, world.nodes.get(term.node)!, slot);
   if (tally === null) return usual;
@@ -196,7 +206,7 @@ function slotLine(world: World, face: Face, slot: number, usual: HeadlineDraft):
     chosen === undefined || !isDecided(chosen)
       ? say`has ${tally} in ${slotWord(protocol)} ${String(slot)}`
       : say`does not know that ${slotIsChosen({ slot, value: chosen.value }, protocol)}, and asks again`;
-  return { ...usual, why: say`${usual.why} ${nameOf(term.node)} ${progress}.` };
+  return { ...usual, why: inSentences(usual.why, say`${nameOf(term.node)} ${progress}.`) };
 }
 
 function conflictLine(world: World, chosen: ChosenWorld, other: string): HeadlineDraft {
@@ -337,12 +347,13 @@ function stuckLine(world: World): HeadlineDraft | null {
   const cause = obstacleIn(world);
   const why = cause === null ? say`` : causeSentence(cause, world);
   const last = lastChance(world, statuses);
-  if (last !== null)
-    return { what: last, why: say`${cause === null ? '' : say`${why} `}Answers already given still count.` };
+  if (last !== null) return { what: last, why: inSentences(why, say`Answers already given still count.`) };
   const leader = leaderOf(world);
   return {
     what:
-      leader === null ? say`${capital(stuckOf(world))}.` : say`${leads({ rank: leader.rank })}, but ${stuckOf(world)}.`,
+      leader === null
+        ? noIslandCan(world, `${capital(stuckOf(world))}.`)
+        : say`${leads({ rank: leader.rank })}, but ${stuckOf(world)}.`,
     why,
   };
 }

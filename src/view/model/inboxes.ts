@@ -60,8 +60,9 @@ function factsOf(words: MessageWords, world: World, packet: PacketWorld) {
   const [brief, { rank, slot = STEP_SLOT_DEFAULT }] = [briefMessageText(words, packet), placeOf(protocol, waiting)];
   // A label leaves out a rank that is a bare number, since the stage shows it on the sender's disc.
   // The number of a message outside the phases, such as an election's round, is no rank.
-  const isRanked = protocol.messages[packet.kind]?.family !== 'other';
-  const lacksRank = isRanked && rank !== undefined && rank.node === undefined && !brief.includes(face.words.rank);
+  const { family, name = '' } = protocol.messages[packet.kind] ?? {};
+  const isRanked = family !== 'other';
+  const lacksRank = isRanked && rank !== undefined && rank.node === undefined && !face.rankedPills?.includes(name);
   const order = isRanked && rank !== undefined ? face.rank({ node: packet.from, ...rank }).order : Infinity;
   const label = lacksRank ? `${brief}, ${face.words.rank} ${rank.round}` : brief;
   return {

@@ -28,6 +28,8 @@ export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStat
     ...status,
     finishing,
     verdict: `can still finish ${finishingText(finishing, protocolNamed(world.protocol))}`,
+    briefVerdict: 'can still finish',
+    isBare: false,
   };
 }
 
@@ -42,9 +44,9 @@ export function shownStatus(world: World, nodes: readonly NodeId[]): IslandStatu
   if (own.able && own.leaderless && other.able && !other.leaderless)
     return withLeaderBeyond(world, nodes, partner, own);
   if (own.able) return islandStatus(world, nodes);
-  const verb = /^can (choose|commit|decide|elect a leader)/.exec(both.verdict)?.[1] ?? 'decide';
-  if (other.able) return { ...own, verdict: own.verdict.replace(/^cannot \w+$/, '$& alone') };
-  return { ...own, able: true, needed: '', missing: 0, verdict: `can ${verb} only through ${nodeList(shared)}` };
+  if (other.able) return own.isBare ? { ...own, verdict: `cannot ${own.verb} alone` } : own;
+  const verdict = `can ${both.leaderless ? 'elect a leader' : both.verb} only through ${nodeList(shared)}`;
+  return { ...own, able: true, needed: '', needs: undefined, missing: 0, verdict, briefVerdict: undefined };
 }
 
 /** The shared nodes of a bridge follow the other side's leader, and may refuse to elect another. */
@@ -87,19 +89,15 @@ function withStuckLeader(world: World, nodes: readonly NodeId[], status: IslandS
   return { ...withStall(status, cause, world), briefVerdict: `${nameOf(leader)} is stuck`, stuckLeader: leader };
 }
 
-/** Returns alternative texts for an island's voter count, from longest to shortest. */
-export function countTexts({
-  count,
-  needed,
-  missing = 0,
-  countShort,
-  share = count,
-}: IslandStatus): readonly [string, ...string[]] {
+/** Says in full how many voters an island has, and needs. */
+export function headCountText({ count, needed, missing = 0 }: IslandStatus): string {
   const plain = needed === '' ? count : `${count}, ${needed}`;
-  const lack = `${missing === 1 ? 'one' : missing} more would do`;
-  return missing === 0
-    ? [plain, countShort]
-    : [`${plain}: ${lack}`, `${count}: ${lack}`, `${share}: ${lack}`, countShort];
+  return missing === 0 ? plain : `${plain}: ${missing === 1 ? 'one' : missing} more would do`;
+}
+
+/** Makes the statement that no island can decide. */
+export function noIslandCan(world: World, text: string): Statement {
+  return { text, claims: world.groups.map((nodes) => ({ type: 'island', nodes, status: islandStatus(world, nodes) })) };
 }
 
 const isFrozenNow = phrase('status', () => 'It is frozen and cannot respond.');

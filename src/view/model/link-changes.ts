@@ -2,7 +2,7 @@
 import { faultChanges } from '#cluster/results/setting-changes.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { FaultSettings } from '#cluster/network/faults/fault.ts';
-import { latencyQuantile, latencyRange } from '#cluster/network/faults/latency.ts';
+import { hasLongTail, latencyQuantile, latencyRange } from '#cluster/network/faults/latency.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { directionKey, directionOf, type Direction } from '#cluster/network/topology.ts';
 import { phrase, type Statement } from '#protocols/kit/face/claim.ts';
@@ -113,9 +113,10 @@ function changeOf(fault: string, text: string, usual: FaultSettings, settings: F
   }
   if (fault === 'latency') {
     const [median, usualMedian] = [latencyQuantile(settings, 0.5), latencyQuantile(usual, 0.5)];
-    const range = latencyRange([settings]);
     // A long tail has only a lower bound, which may be the network's too.
-    const time = range.startsWith('≥') ? `about ${latencyText(Number(median.toPrecision(2)))}` : range;
+    const time = hasLongTail(settings)
+      ? `about ${latencyText(Number(median.toPrecision(2)))}`
+      : latencyRange([settings]);
     const value = median < usualMedian ? `only ${time}` : time;
     const look = median > usualMedian ? 'slow' : 'other';
     return { fault, settings, look, value, verbs: [`takes ${value}`, `take ${value}`] };

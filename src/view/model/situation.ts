@@ -4,18 +4,19 @@ import type { Cause } from '#cluster/results/cause/cause.ts';
 import type { World } from '#cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';
 import { connected, directionOf } from '#cluster/network/topology.ts';
-import { coloured, joined, phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
+import { coloured, joined, phrase, say, type Claim, type Statement } from '#protocols/kit/face/claim.ts';
 import { hidesVotes, type Face, type IslandStatus } from '#protocols/kit/face/face.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { haveStatus, leads, numberText, shortList } from '#protocols/kit/face/phrases.ts';
-import { isClient, nameOf, nodeCalled, type NodeId } from '#protocols/kit/protocol.ts';
+import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
+import { sameJson } from '#util/json.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { isFrozen } from './freeze.ts';
 import { adoptedDecision, briefDecision, type HeadlineText } from './headline.ts';
 import { startingLine } from './starting.ts';
-import { islandStatus, lastChance, leaderObstacle } from './islands.ts';
+import { islandStatus, lastChance, leaderObstacle, noIslandCan } from './islands.ts';
 import { leaderOf, successorOf, termOf } from './leader.ts';
 import { linkWordings } from './link-changes.ts';
 import { overwriteLine } from './overwrite.ts';
@@ -45,9 +46,6 @@ type List = typeof nodeList;
 
 const counted: List = (nodes) => (nodes.length === 1 ? nodeList(nodes) : `${nodes.length} nodes`);
 const are = (nodes: readonly unknown[]): string => (nodes.length === 1 ? 'is' : 'are');
-/** Keeps "nothing can be decided" from denying the decision that stands before it. */
-const noMore = (stuck: string): string =>
-  stuck.startsWith('nothing ') ? stuck.replace(' ', ' more ') : `${stuck} more`;
 
 const leadsRank = phrase(
   'leader',
@@ -76,7 +74,7 @@ const allConnected = phrase('whole', ({ count }) =>
   count === 1 ? 'The only node is up' : `${count === 2 ? 'Both' : `All ${numberText(count)}`} nodes are connected`,
 );
 const can = phrase('island', ({ status }, still: boolean) =>
-  still && !status.leaderless ? status.verdict.replace('can', 'can still') : status.verdict,
+  still && !status.leaderless ? `can still ${status.verb}${status.proviso ?? ''}` : status.verdict,
 );
 const areQuorum = phrase('island', (_, count: number) => `${count === 1 ? 'is' : 'are'} a quorum`);
 
@@ -106,15 +104,21 @@ export function stillHolds({ sentences }: Situation, { truths }: Situation): boo
 }
 
 /** Returns the sentences of a moment's full account that the situation does not already say. */
-export function detailOf({ lead, rest, why }: HeadlineText, { text }: Situation): string[] {
-  const isSaid = (sentence: string): boolean =>
-    ['.', ', although', ':'].some((end) => text.includes(sentence.replace(/\.$/, end))) ||
-    nodeCalled(/^(\S+) leads\b/.exec(sentence)?.[1] ?? '') !== null;
-  const told = [lead, rest].filter((part) => !isSaid(part));
-  const reasons = why
-    .split(/(?<=\.) /)
-    .filter((one) => !isSaid(one) && !(/ thinks? /.test(text) && / still believe/.test(one)));
-  return [...told, ...reasons];
+export function detailOf({ sentences }: HeadlineText, situation: Situation): string[] {
+  const isSaid = ({ text, claims: [claim] }: Statement): boolean =>
+    situation.sentences.some((one) => one.text === text) || (claim !== undefined && isTold(claim, situation));
+  // The second line keeps as many sentences as fit.
+  return sentences.flatMap((one) => (isSaid(one) ? [] : one.text.split(/(?<=\.) /)));
+}
+
+/** Whether a sentence that opens with this claim would repeat the situation, in whatever words. */
+function isTold(claim: Claim, { claims: told }: Situation): boolean {
+  const isDeposal = (one: Claim): boolean => one.type === 'status' && one.status === 'deposed';
+  if (claim.type === 'leader') return claim.rank !== null;
+  if (isDeposal(claim)) return told.some(isDeposal);
+  if (claim.type === 'island') return told.some((one) => one.type === 'island' && !one.status.able);
+  // A decision that opens the situation is told with its value. That of a later phase is not.
+  return claim.type === 'chosen' && told[0] !== undefined && sameJson(told[0], claim);
 }
 
 /** Whether some server has yet to start for the first time, so that nothing can be said of the cluster. */
@@ -159,15 +163,15 @@ function wordingsOf(
   if (isHeldUp) beginnings.push({ opening: null, phase: null });
   const lack = able.length === 0 && !face.outcome ? closestLack(causes) : undefined;
   const blocked = blockedOf(world);
-  const stuckText = opening?.claims[0]?.type === 'chosen' && !face.isOpaque ? noMore(face.stuck) : stuckOf(world);
+  const isAfterDecision = opening?.claims[0]?.type === 'chosen' && !face.isOpaque;
+  const stuckText = isAfterDecision ? (face.stuckAfterDecision ?? `${face.stuck} more`) : stuckOf(world);
   // A program's error is what to mend, and not the missing quorum that follows from it.
   const hasFailed = face.isOpaque === true && failureLine(world) !== null;
   const last = lastChance(
     world,
     islands.map(({ status }) => status),
   );
-  const stuck = (count: string): Statement =>
-    last ?? { text: `${capital(stuckText)}${count}.`, claims: islands.flatMap((one) => can(one, false).claims) };
+  const stuck = (count: string): Statement => last ?? noIslandCan(world, `${capital(stuckText)}${count}.`);
   // The captions have the count too, so it gives way to the faults.
   const counts = lack ? [`: ${causeBrief(lack, protocolNamed(world.protocol))}`, ''] : [''];
 

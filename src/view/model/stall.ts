@@ -109,7 +109,7 @@ export function causeReason(cause: Cause, world: World): Statement {
 /** Returns the status of an island that is able to decide, with its stall in place of the verdict. */
 export function withStall(status: IslandStatus, cause: Cause | undefined, world: World): IslandStatus {
   if (cause === undefined || !status.able || (status.isStalled && isAskersOwn(cause))) return status;
-  return { ...status, verdict: verdictOf(cause, world), briefVerdict: 'Stalled', isStalled: true };
+  return { ...status, verdict: verdictOf(cause, world), briefVerdict: 'stalled', isStalled: true };
 }
 
 function verdictOf(cause: Cause, world: World): string {

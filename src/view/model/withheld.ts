@@ -2,9 +2,11 @@
  * What the window shows in place of its verdicts while a question is open. A verdict is what only an observer of the
  * whole cluster can say: what is chosen, who can decide, which rule is broken. What a node holds or knows is a fact.
  */
+import { faultSentence } from '#cluster/events/fault-text.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import type { LogRow } from '../text/log.ts';
 import type { HeadlineText } from './headline.ts';
 
 export const ANSWER_FIRST = 'Answer the question first: this could show the answer.';
@@ -15,6 +17,7 @@ export const questionHeadline: HeadlineText = {
   rest: 'What do you think?',
   why: 'The result is hidden until you answer.',
   claims: [],
+  sentences: [],
 };
 
 /**
@@ -24,17 +27,11 @@ export const questionHeadline: HeadlineText = {
 export function withheldStatus(world: World, nodes: readonly NodeId[]): IslandStatus {
   const up = nodes.filter((node) => !isClient(node) && world.nodes.get(node)?.up === true).length;
   const verdict = `${up === 0 ? 'no' : up} ${up > 1 ? 'servers' : 'server'} up`;
-  return { shares: [], strength: 0, able: true, needed: '', count: '', countShort: '', verdict };
+  return { shares: [], strength: 0, able: true, needed: '', count: '', countShort: '', verb: '', verdict };
 }
 
-/** Turns `1 of 4 votes` into `1 vote`, because the size of a quorum may be the question. */
-export function withoutGoal(tally: string): string {
-  return tally
-    .replace(/\b1 of \d+ ([\w-]+?)(ies|s)\b/, (_, stem, end) => `1 ${stem}${end === 's' ? '' : 'y'}`)
-    .replace(/(?<=\d) of \d+(?= \w)/, '');
-}
-
-/** Returns a sentence about a fault or a reply, without its remark on safety if verdicts are withheld. */
-export function shownText(text: string, withholds: boolean): string {
-  return withholds ? text.replace(/[:,] unsafe(?=\.?$)| That is stale: .*/, '') : text;
+/** Returns what stands for an event's sentence if that has a verdict; otherwise `null`. */
+export function withheldSentence({ event, lost }: LogRow): string | null {
+  if (event.type === 'violation') return ANSWER_FIRST;
+  return event.type === 'start' ? faultSentence(event, lost, true) : null;
 }

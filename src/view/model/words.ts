@@ -9,7 +9,7 @@ import {
 } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { sortOf } from '#protocols/log-service/command.ts';
+import { operationIn, sortOf } from '#protocols/log-service/command.ts';
 import { capital } from '#util/format.ts';
 import { graphemesOf, shortened } from '#util/graphemes.ts';
 
@@ -58,15 +58,21 @@ export function inSlotText(
   return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
 }
 
+/** Takes the stored command of a client apart; `null` for any other value. */
+function clientCommandIn(face: Face, value: string): { readonly client: string; readonly text: string } | null {
+  const found = face.readableValue === undefined || face.isOpaque ? null : operationIn(value);
+  return found && { client: found.session.slice(0, found.session.lastIndexOf('.')), text: found.text };
+}
+
 export function withoutClient(face: Face, value: string): string {
-  return face.readableValue === undefined ? value : readable(face, value).replace(/^c\d+: /, '');
+  return clientCommandIn(face, value)?.text ?? readable(face, value);
 }
 
 /** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
 export function briefCommand(face: Face, value: string): string {
   const command = withoutClient(face, value);
   if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
-  if (command === 'begin') return readable(face, value).replace(': ', ' ');
+  if (command === 'begin') return `${clientCommandIn(face, value)?.client ?? ''} begin`.trim();
   if (sortOf(value) === 'members')
     return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
   return command
@@ -87,7 +93,7 @@ const operationClauses: readonly (readonly [RegExp, string])[] = [
 
 /** A client's command as a clause (`c2 ends transaction 2`); `null` for any other value. */
 export function commandClause(face: Face, value: string): string | null {
-  const [, client, operation = ''] = /^(c\d+): (.*)$/s.exec(face.readableValue?.(value) ?? '') ?? [];
+  const { client, text: operation = '' } = clientCommandIn(face, value) ?? {};
   const clause = operationClauses.find(([pattern]) => pattern.test(operation));
   return clause === undefined ? null : `${client} ${operation.replace(...clause)}`;
 }

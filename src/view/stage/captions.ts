@@ -53,11 +53,15 @@ export function captionStatus(
   if (change === null) {
     // Beside five discs, `3 of 3` needs its noun.
     const allVote = [...world.nodes.keys()].every((node) => isClient(node) || status.shares[0]!.members.includes(node));
-    const share = allVote ? (status.share ?? status.count) : status.count;
-    return { ...status, share: severed.length === 0 ? share : `${share}, without ${shortList(severed)}` };
+    const without = severed.length === 0 ? '' : `, without ${shortList(severed)}`;
+    return {
+      ...status,
+      share: `${allVote ? status.share : status.count}${without}`,
+      briefShare: `${status.share}${without}`,
+    };
   }
   const age = status.shares[0]!.members.join() === change.to.join() ? 'new' : 'old';
-  return { ...status, share: `${status.share} ${age} members` };
+  return { ...status, share: `${status.share} ${age} members`, briefShare: `${status.share} ${age}` };
 }
 
 /** Returns the running servers that single cuts have severed from a quorum. In *Results*, they are other islands. */
@@ -73,20 +77,18 @@ export const COUNT_GAP = 8;
 
 /** Returns the fullest caption that fits `room` px, such as `Cannot commit` and `(has 1 of 5, needs 3)`, and its width. */
 export function captionOf(status: IslandStatus, size: number, room: number) {
-  const { able, needed, count, countShort, share = count } = status;
+  const { needs, count, countShort, share = count, briefShare = share } = status;
   const verdict = capital(status.verdict);
-  const needs = needed.replace(/^(.+) needed/, 'needs $1');
-  const full =
-    needed === '' || status.finishing || (able && /^\w+ needed$/.test(needed)) ? share : `${share}, ${needs}`;
+  const full = needs === undefined || status.finishing ? share : `${share}, ${needs}`;
   const wordings = [
     // Straight after the verb, a count would read as its object: "can choose 5 of 5".
     [verdict, full && `(has ${full})`],
     [verdict, share && `(has ${share})`],
-    [verdict, share && `(${share.replace(/ [a-z]+s$/, '')})`],
+    [verdict, share && `(${briefShare})`],
     [verdict, ''],
-    [status.briefVerdict ?? verdict.split(/:|,| without |(?<=finish) /)[0]!, ''],
+    [capital(status.briefVerdict ?? status.verdict), ''],
     ['', share],
-    ['', countShort.split(',')[0]!],
+    ['', countShort],
   ] as const;
   const captions = wordings.map(([bold, plain]) => ({
     verdict: bold,

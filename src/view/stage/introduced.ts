@@ -1,16 +1,13 @@
 /** Takes out of the stage's cards and captions what a lesson has not introduced (scenario/step-show.ts). */
-import type { World } from '#cluster/world/world.ts';
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
-import { headCount } from '#protocols/kit/face/phrases.ts';
+import { headCount, needing } from '#protocols/kit/face/phrases.ts';
 import type { Hidden, Showable } from '#scenario/step-show.ts';
-import { faceIn } from '../model/cluster.ts';
 import type { NodeCard } from './nodes/card.ts';
 
 type Card = Omit<NodeCard, 'name'>;
 
 const VOTED = 'voted for';
 const NO_ROW = { label: '', rank: '', value: '' };
-const verbs: Readonly<Record<string, string>> = { chosen: 'choose', committed: 'commit' };
 
 /** The values of a card's fields while a mark is hidden. */
 const blanks: { readonly [Mark in Showable]?: Partial<Card> } = {
@@ -26,6 +23,7 @@ const blanks: { readonly [Mark in Showable]?: Partial<Card> } = {
     proposalText: '',
     proposalBrief: '',
     campaignTally: '',
+    tally: '',
     have: 0,
     goal: 0,
     wantVerb: 'proposes',
@@ -62,19 +60,19 @@ export function introducedCard(card: Card, hidden: Hidden, vote: string): Card {
 }
 
 /** Returns an island's status in words that need nothing hidden. */
-export function introducedStatus(world: World, status: IslandStatus, hidden: Hidden): IslandStatus {
+export function introducedStatus(status: IslandStatus, hidden: Hidden): IslandStatus {
   if (!speaksPlainly(hidden) || status.shares.length === 0) return status;
-  const { able, shares, strength, finishing, missing = 0, isStalled = false } = status;
-  const verb = verbs[faceIn(world).words.chosen] ?? 'decide';
+  const { able, shares, strength, finishing, verb, missing = 0, isStalled = false } = status;
   const goal = missing > 0 && shares.length === 1 ? shares[0]!.counted.length + missing : undefined;
   const unable = finishing === undefined ? `cannot ${verb}` : 'can only finish what it has begun';
   return {
-    ...headCount(shares, 'server', goal),
+    ...headCount(shares, 'server'),
     able,
     strength,
     finishing,
     isStalled,
-    needed: goal === undefined ? '' : `${goal} needed`,
+    verb,
+    ...(goal === undefined ? { needed: '' } : needing(goal, able)),
     verdict: !able ? unable : isStalled ? 'is stuck' : `can ${verb}`,
   };
 }

@@ -1,6 +1,6 @@
 import { useByHand } from '#renderer/stores/by-hand.ts';
 import { afterEach, expect, it } from 'vitest';
-import { countTexts, islandStatus } from '#view/model/islands.ts';
+import { headCountText, islandStatus } from '#view/model/islands.ts';
 import { slotInFocus, tallyAt } from '#view/model/slots.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
@@ -26,7 +26,7 @@ it('a ZAB membership change needs a majority of both the old and the new members
   const world = on.run.world!;
   const leader = world.nodes.get(3)!;
   expect(tallyAt(world, leader, slotInFocus(world, null))).toMatchObject({ have: 1, goal: 3 });
-  expect(countTexts(islandStatus(world, on.run.actors))[0]).toBe(
+  expect(headCountText(islandStatus(world, on.run.actors))).toBe(
     '3 of 3 old and 4 of 4 new members, a majority of each needed',
   );
   expect(cardsOf(on)[2]!.name).toContain('logged members,');

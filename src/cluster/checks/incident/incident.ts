@@ -11,6 +11,8 @@ export interface Incident extends EventPlace {
   readonly kind: 'wrong-reply' | 'no-service';
   /** A short sentence without a full stop. */
   readonly headline: string;
+  /** The headline where it is too long for the stage. */
+  readonly brief?: string;
   /** In event order. */
   readonly steps: readonly IncidentStep[];
   /** The servers that gave the replies concerned. */

@@ -33,11 +33,13 @@ export function wrongReplyIn(calls: readonly Call[], failure: LinearizabilityFai
     ...told.map((call) => stepOf(call, trail)),
     ...trail.stepsBetween((witnesses.at(-1) ?? wrong).at!.invoked, wrong.returned),
   ];
+  const brief = `${replierOf(wrong, trail)} gave ${wrong.client} a wrong reply`;
   return {
     kind: 'wrong-reply',
     seq: wrong.returned,
     at: wrong.at!.returned!,
-    headline: `${replierOf(wrong, trail)} gave ${wrong.client} a wrong reply: ${claimOf(wrong)}`,
+    headline: `${brief}: ${claimOf(wrong)}`,
+    brief,
     steps: steps.sort((a, b) => a.seq - b.seq),
     servers: [...new Set(told.flatMap(({ returned }) => trail.replier(returned) ?? []))].sort((a, b) => a - b),
   };

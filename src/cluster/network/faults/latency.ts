@@ -160,6 +160,11 @@ export function latencyRange(all: readonly FaultSettings[], distance = 0): strin
   return `${[low, high].map((us) => Number((us / unit).toPrecision(3))).join('–')} ${name}`;
 }
 
+/** Whether a latency has no upper bound. */
+export function hasLongTail(settings: FaultSettings): boolean {
+  return boundsOf(settings).includes(Infinity);
+}
+
 function boundsOf({ distribution, min, max, trace }: FaultSettings): number[] {
   if (distribution === 'trace') return [Math.min(...(trace as number[])), Math.max(...(trace as number[]))];
   return [

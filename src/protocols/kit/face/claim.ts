@@ -37,18 +37,28 @@ export interface IslandStatus {
   readonly leaderless?: boolean;
   /** The quorum size (`3 needed`); empty if no number describes it. */
   readonly needed: string;
+  /** The same beside the count in a caption (`needs 3`), unless it goes without saying. */
+  readonly needs?: string | undefined;
   /** How many more servers the island needs for a quorum, if all servers count equally. */
   readonly missing?: number;
   /** The caption with the number of servers: `3 of 5 servers`. */
   readonly count: string;
-  /** A short caption with the server count, for tight spaces: `3/5, needs 3`. */
+  /** A short caption with the server count, for tight spaces: `3/5`. */
   readonly countShort: string;
   /** The caption with the number of servers, without a noun: `3 of 5`. */
   readonly share?: string;
+  /** The same without the noun that two groups of voters need: `3 of 3 old and 1 of 3 new`. @default `share` */
+  readonly briefShare?: string | undefined;
+  /** What the island can or cannot do: `choose`. */
+  readonly verb: string;
+  /** What its ability depends on: ` while n1 leads`. */
+  readonly proviso?: string;
+  /** Whether the verdict says no more than that the island cannot. */
+  readonly isBare?: boolean;
   /** The main caption for this side of the partition: `can choose`. */
   readonly verdict: string;
-  /** The caption for tight spaces. @default the first clause of `verdict` */
-  readonly briefVerdict?: string;
+  /** The caption for tight spaces. @default `verdict` */
+  readonly briefVerdict?: string | undefined;
   /** Why the island cannot decide, if its count does not say so: `100 % loss`. */
   readonly obstacle?: string;
   /** Whether the island is able, yet gets nowhere, as in a duel. */
@@ -218,6 +228,8 @@ export interface Statement {
   readonly claims: readonly Claim[];
   /** The parts of `text` that name a value or a rank, in order. */
   readonly spans?: readonly { readonly from: number; readonly to: number; readonly of: Coloured }[];
+  /** Its parts, if `inSentences` has made it. */
+  readonly sentences?: readonly Statement[];
 }
 
 export function coloured(text: string, of: Coloured): Statement {
@@ -240,6 +252,12 @@ export function phrase<Type extends ClaimType, Vocabulary extends unknown[]>(
 /** A template tag that joins statements and plain words into one statement. */
 export function say(words: TemplateStringsArray, ...parts: readonly (Statement | string)[]): Statement {
   return joined(words.flatMap((word, i) => [word, parts[i] ?? '']));
+}
+
+/** Joins whole sentences, and keeps them apart too, so that one can be left out where it has been said. */
+export function inSentences(...parts: readonly Statement[]): Statement & { readonly sentences: readonly Statement[] } {
+  const sentences = parts.flatMap((part) => part.sentences ?? (part.text === '' ? [] : part));
+  return { ...joined(sentences, ' '), sentences };
 }
 
 export function joined(parts: readonly (Statement | string)[], separator = ''): Statement {

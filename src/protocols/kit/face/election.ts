@@ -51,6 +51,8 @@ export interface ElectionReader<Message = unknown> {
   /** Whether every server that looks for a leader begins as a candidate. */
   readonly hasSelfNomination?: true;
   request(message: Message, from: NodeId): Candidacy | null;
+  /** Says what the sender of an election's broadcast waits for, as a verb phrase; `null` for any other message. */
+  asking?(message: Message, from: NodeId): string | null;
   /**
    * Interprets a voter's message to the candidate as a grant or a refusal. Returns `null` if the message does not
    * answer the candidacy.

@@ -86,6 +86,8 @@ export interface ElectionStatus {
   readonly goal: number;
   /** True during PreVote. */
   readonly isPreVote: boolean;
+  /** What a candidate collects. @default `vote`, or `pre-vote` */
+  readonly noun?: string;
 }
 
 export interface Costs {
@@ -106,6 +108,8 @@ export interface LabelledValue {
 }
 
 export interface ReplyTally extends Statement {
+  /** The text while a question is open, since the size of a quorum may be the question: `2 promises`. */
+  readonly withoutGoal: string;
   readonly have: number;
   /** The number of replies needed for a quorum; 0 if no fixed number makes a quorum. */
   readonly goal: number;
@@ -175,6 +179,8 @@ export interface PendingProposal {
   /** Describes the proposal's progress (`2 of 3 promises`), or why the node must propose the value in `instead`. */
   readonly text: string;
   readonly brief: string;
+  /** Whether the two texts count the replies. */
+  readonly isTallied?: boolean;
   /** The node has its promises, and waits to be told to go on. They may force another value. */
   readonly isUnsettled?: boolean;
   /** The voter whose earlier vote forces `instead`; `null` if no view shows the vote. */
@@ -194,6 +200,8 @@ export interface PhaseInProgress {
 export interface FaceHeadline {
   readonly what: Statement;
   readonly why: Statement;
+  /** The server whose own state the headline tells, if any. */
+  readonly subject?: NodeId;
   /** Whether this headline replaces the generic one that says that no side of a partition can decide. */
   readonly urgent?: boolean;
 }
@@ -272,7 +280,7 @@ export interface Face {
   /** Describes a node's pending proposal (`proposes "red"`), or returns `null` if there is none. */
   trying(slot: SlotView): string | null;
   /** Returns the proposal to show beside a node, if any. @default only `slotRows` are shown */
-  pendingProposal?(cluster: FaceCluster, slot: SlotView): PendingProposal | null;
+  pendingProposal?(cluster: FaceCluster, slot: SlotView, hidesGoal?: boolean): PendingProposal | null;
   /** Returns the headline for an undecided slot (0 before the first), or `null` if the cluster is idle. */
   now(cluster: FaceCluster, slot: number): FaceHeadline | null;
   /** Returns the phase of the proposer that is closest to deciding a slot, if any. Needs `phases`. */
@@ -305,6 +313,8 @@ export interface Face {
   cargo?(message: never): Cargo | null;
   /** Returns a packet's label on the stage, such as `prepare 3.1`. If absent or empty, the name of its kind. */
   pill?(message: never): string;
+  /** The messages whose pill names a rank that is a bare number. */
+  readonly rankedPills?: readonly string[];
   /** Returns the rows of a node's card for one slot. `slot` is undefined if the node has no state for it. */
   slotRows?(roles: readonly string[], slot: SlotView | undefined): readonly [LabelledValue, LabelledValue?];
   /** Replaces `slotRows` for a replicated log. The view of a crashed server is rebuilt from its disk. */
@@ -325,6 +335,8 @@ export interface Face {
   island(cluster: FaceCluster, nodes: readonly NodeId[]): IslandStatus;
   /** The headline when no island can decide: `no island can choose`. */
   readonly stuck: string;
+  /** The same, where it follows a decision that it must not deny. @default `stuck`, and `more` */
+  readonly stuckAfterDecision?: string;
 }
 
 export const withoutRanks: Pick<Face, 'rank' | 'owner' | 'explain' | 'inFull'> = {

@@ -1,6 +1,6 @@
 import { refusalReasonsText } from './chance.ts';
-import { phrase, type VoterGroupCount } from './claim.ts';
-import { inRank, type Face, type IslandStatus } from './face.ts';
+import { phrase, type ClaimFields, type VoterGroupCount } from './claim.ts';
+import { inRank, type Face, type IslandStatus, type ReplyTally } from './face.ts';
 import { nodeList } from './listing.ts';
 import { nameOf, type NodeId } from '../protocol.ts';
 import { capital } from '#util/format.ts';
@@ -23,24 +23,43 @@ export function numberText(number: number): string {
  * @param shares the new members first
  */
 export function sharesText(shares: readonly VoterGroupCount[], number: (count: number) => string = String): string {
-  const [next, old] = shares.map(({ counted, members }) => `${number(counted.length)} of ${number(members.length)}`);
-  return old === undefined ? next! : `${old} old and ${next} new members`;
+  return `${briefSharesText(shares, number)}${shares.length > 1 ? ' members' : ''}`;
 }
 
-/** Returns an island's head count, as data and as captions. @param goal the quorum size, if one number gives it */
+function briefSharesText(shares: readonly VoterGroupCount[], number: (count: number) => string = String): string {
+  const [next, old] = shares.map(({ counted, members }) => `${number(counted.length)} of ${number(members.length)}`);
+  return old === undefined ? next! : `${old} old and ${next} new`;
+}
+
+/** Returns an island's head count, as data and as captions. */
 export function headCount(
   shares: readonly VoterGroupCount[],
   voter: string,
-  goal?: number | string,
-): Pick<IslandStatus, 'shares' | 'count' | 'countShort' | 'share'> {
+): Pick<IslandStatus, 'shares' | 'count' | 'countShort' | 'share' | 'briefShare'> {
   const share = sharesText(shares);
-  const short = shares
+  const countShort = shares
     .map(({ counted, members }) => `${counted.length}/${members.length}`)
     .reverse()
     .join(' and ');
-  if (shares.length > 1) return { shares, count: share, countShort: short };
+  if (shares.length > 1) return { shares, count: share, countShort, briefShare: briefSharesText(shares) };
   const count = `${share} ${shares[0]!.members.length === 1 ? voter : pluralOf(voter)}`;
-  return { shares, share, count, countShort: goal === undefined ? short : `${short}, needs ${goal}` };
+  return { shares, share, count, countShort };
+}
+
+/** Words the size of a quorum. The caption of an island that has one leaves it out. */
+export function needing(goal: number | 'all', isAble: boolean): Pick<IslandStatus, 'needed' | 'needs'> {
+  return { needed: `${goal} needed`, needs: isAble ? undefined : `needs ${goal}` };
+}
+
+/** The verdict of an island that cannot decide. @param obstacle why not, if its count does not say so */
+export function unableTo(
+  verb: string,
+  obstacle?: string,
+): Pick<IslandStatus, 'verdict' | 'briefVerdict' | 'obstacle' | 'isBare'> {
+  const brief = `cannot ${verb}`;
+  return obstacle === undefined
+    ? { verdict: brief, isBare: true }
+    : { verdict: `${brief}: ${obstacle}`, briefVerdict: brief, obstacle };
 }
 
 const statusVerbs = {
@@ -72,11 +91,19 @@ export function outOf(have: number, goal: number): string {
   return have > goal ? `${have}` : `${have} of ${goal}`;
 }
 
-export const tallied = phrase(
+const hasReplies = phrase(
   'tally',
-  ({ have, goal }, one: string, several: string = pluralOf(one)) =>
+  ({ have, goal }, one: string, several: string) =>
     `${goal === 0 ? have : outOf(have, goal)} ${Math.max(have, goal) === 1 ? one : several}`,
 );
+
+export function tallied(
+  claim: ClaimFields['tally'],
+  one: string,
+  several = pluralOf(one),
+): Omit<ReplyTally, 'have' | 'goal'> {
+  return { ...hasReplies(claim, one, several), withoutGoal: `${claim.have} ${claim.have === 1 ? one : several}` };
+}
 
 export const wantedValue = phrase('wanted', ({ value }, shown: (value: string) => string = String) => shown(value));
 

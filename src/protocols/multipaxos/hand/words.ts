@@ -1,5 +1,5 @@
 /** Says what the messages of Multi-Paxos carry, and by which rule a server refuses one. */
-import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import { refusing, type VoteCast } from '#protocols/kit/log-steps.ts';
 import type { Reaction, StepRecord } from '#protocols/kit/trace.ts';
 import { serverIn } from '#protocols/log-service/hand/standing.ts';
 import { clientGist, logCommandText, slotsText } from '#protocols/log-service/hand/words.ts';
@@ -43,24 +43,25 @@ export function votesCast({ reactions }: StepRecord): VoteCast[] {
     if (request?.type !== 'prevote' && request?.type !== 'prepare') return [];
     const isPreVote = request.type === 'prevote';
     const rank = isPreVote ? null : request.ballot;
-    return { candidate: reaction.input!.from, voter: reaction.node, rank, isPreVote, refusal: refusalText(reaction) };
+    return { candidate: reaction.input!.from, voter: reaction.node, rank, isPreVote, ...refusalOf(reaction) };
   });
 }
 
-function refusalText(reaction: Reaction): string | null {
+function refusalOf(reaction: Reaction): Pick<VoteCast, 'refusal' | 'gist'> {
   const reply = bodiesOf(reaction).find(({ type }) => ['promise', 'prevoted', 'refuse'].includes(type));
-  if (reply?.type === 'promise' || (reply?.type === 'prevoted' && reply.granted)) return null;
-  if (reply?.type === 'refuse') return `it has promised ballot ${formatBallot(reply.promised)}`;
+  if (reply?.type === 'promise' || (reply?.type === 'prevoted' && reply.granted)) return { refusal: null };
+  if (reply?.type === 'refuse') return refusing('it has', `promised ballot ${formatBallot(reply.promised)}`);
   const voter = serverIn({ standing: () => reaction.standing }, reaction.node);
-  if (voter === undefined) return '';
-  if (!voter.mayLead) return 'it is not a member';
-  if (!voter.members[0]!.includes(reaction.input!.from)) return 'it does not know the candidate as a member';
+  if (voter === undefined) return { refusal: '' };
+  if (!voter.mayLead) return refusing('it is', 'not a member');
+  if (!voter.members[0]!.includes(reaction.input!.from))
+    return refusing('it', 'does not know the candidate as a member');
   if (voter.isLeased || reply === undefined || !voter.trusts)
-    return `it has granted a lease, which runs until it fires ${GRANT}`;
-  return (
-    { leader: 'it leads', candidate: 'it is a candidate itself' }[voter.role as string] ??
-    'it has not given up on a leader yet'
-  );
+    return refusing('it has', 'granted a lease', `, which runs until it fires ${GRANT}`);
+  if (voter.role === 'leader') return refusing('it', 'leads');
+  return voter.role === 'candidate'
+    ? refusing('it is', 'a candidate itself')
+    : refusing('it has', 'not given up on a leader yet');
 }
 
 export function rejection(reaction: Reaction): string | null {

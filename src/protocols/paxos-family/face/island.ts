@@ -1,5 +1,5 @@
 import { compareBallots } from '../ballot.ts';
-import { headCount } from '#protocols/kit/face/phrases.ts';
+import { headCount, needing, unableTo } from '#protocols/kit/face/phrases.ts';
 import type { FaceCluster, IslandStatus, FaceServer } from '#protocols/kit/face/face.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import {
@@ -48,14 +48,16 @@ export function islandOf(cluster: FaceCluster, nodes: readonly NodeId[]): Island
   return {
     strength: voters.length,
     able: isAble(able),
-    needed: phase1 === phase2 ? `${phase1} needed` : `${phase1} needed to promise, ${phase2} to vote`,
+    ...(phase1 === phase2
+      ? needing(phase1, isAble(able))
+      : {
+          needed: `${phase1} needed to promise, ${phase2} to vote`,
+          needs: `needs ${phase1} to promise, ${phase2} to vote`,
+        }),
     missing,
-    ...headCount(
-      [{ members: all, counted: voters.map(({ node }) => node) }],
-      'acceptor',
-      phase1 === phase2 ? phase1 : `${phase1} and ${phase2}`,
-    ),
+    ...headCount([{ members: all, counted: voters.map(({ node }) => node) }], 'acceptor'),
     leaderless,
+    verb: 'choose',
     ...(isAble(able) ? ableVerdict(able, leaderless) : unableVerdict(able, missing, frozen(), isLossy)),
   };
 }
@@ -129,11 +131,12 @@ function follows(server: FaceServer, leader: FaceServer): boolean {
   return own == null || (its != null && compareBallots(own, its) <= 0);
 }
 
-type Verdict = Pick<IslandStatus, 'verdict' | 'obstacle'>;
+type Verdict = Pick<IslandStatus, 'verdict' | 'obstacle' | 'proviso'>;
 
 function ableVerdict({ phase1, leader }: Abilities, leaderless: boolean): Verdict {
-  if (!phase1) return { verdict: `can choose while ${nameOf(leader!)} leads` };
-  return { verdict: leaderless ? 'can elect a leader' : 'can choose' };
+  if (phase1) return { verdict: leaderless ? 'can elect a leader' : 'can choose' };
+  const proviso = ` while ${nameOf(leader!)} leads`;
+  return { verdict: `can choose${proviso}`, proviso };
 }
 
 /**
@@ -146,11 +149,10 @@ function unableVerdict(
   frozen: number,
   withoutLoss: () => boolean,
 ): Verdict {
-  const because = (obstacle: string): Verdict => ({ verdict: `cannot choose: ${obstacle}`, obstacle });
   const lacking = (verdict: string): Verdict => ({ verdict, obstacle: missing > 0 ? undefined : verdict });
-  if (frozen > 0 && !(phase1 && phase2)) return because(`${frozen} frozen`);
-  if (!phase2) return phase1 ? lacking('phase 1 only') : { verdict: 'cannot choose' };
+  if (frozen > 0 && !(phase1 && phase2)) return unableTo('choose', `${frozen} frozen`);
+  if (!phase2) return phase1 ? lacking('phase 1 only') : unableTo('choose');
   if (!phase1) return lacking('phase 2 only');
   if (!proposer) return lacking('no proposer');
-  return withoutLoss() ? because('100 % loss') : lacking('cuts leave no quorum');
+  return withoutLoss() ? unableTo('choose', '100 % loss') : lacking('cuts leave no quorum');
 }

@@ -26,12 +26,12 @@ interface ProposerAttempt {
 }
 
 /** Returns a proposer's value in an instance, and the value that an earlier vote forces instead, if any. */
-export function pendingProposalOf(cluster: FaceCluster, slot: SlotView): PendingProposal | null {
+export function pendingProposalOf(cluster: FaceCluster, slot: SlotView, hidesGoal = false): PendingProposal | null {
   const { proposing, chosen } = slot as PaxosSlot;
   // By hand a proposer keeps its ballot when it learns the value, but counts no more votes.
   if (proposing === null || (chosen !== null && proposing.phase === 'accept')) return null;
   const { wanted, value, phase } = proposing;
-  const { have, goal, text: tally } = tallyOf(cluster, slot.slot, proposing);
+  const { have, goal, text: tally, withoutGoal } = tallyOf(cluster, slot.slot, proposing);
   const instead = value !== null && value !== wanted ? value : null;
   const binding = instead === null ? null : bindingVote(cluster, slot.slot, proposing);
   const proposal = {
@@ -46,13 +46,13 @@ export function pendingProposalOf(cluster: FaceCluster, slot: SlotView): Pending
     const brief = reasonFor(instead, binding, proposing.reported);
     return { ...proposal, text: `because ${brief}`, brief };
   }
-  const text = phase === 'waiting' ? 'waits to retry' : tally;
+  const text = phase === 'waiting' ? 'waits to retry' : hidesGoal ? withoutGoal : tally;
   const isBehind =
     phase === 'accept' &&
     (cluster.isChosen(slot.slot) || votesCast(cluster, slot.slot, proposing).length > proposing.accepts.length);
   return isBehind
-    ? { ...proposal, text: `heard ${text}`, brief: `heard ${outOf(have, goal)}` }
-    : { ...proposal, text, brief: text };
+    ? { ...proposal, isTallied: true, text: `heard ${text}`, brief: `heard ${hidesGoal ? have : outOf(have, goal)}` }
+    : { ...proposal, isTallied: phase !== 'waiting', text, brief: text };
 }
 
 /** Describes the vote that forces a value, naming its voter if that acceptor still holds the vote. */
@@ -121,6 +121,7 @@ function frozenLine({ servers }: FaceCluster, slot: number): FaceHeadline | null
       return {
         what: say`${nodesWithStatus({ nodes: [node], status: 'frozen' })} wants ${wantedValue({ node, value: wanted })}, but is frozen.`,
         why: say`Until it thaws, it neither receives nor sends anything.`,
+        subject: node,
       };
   }
   return null;
@@ -157,6 +158,7 @@ function attemptLine(cluster: FaceCluster, slot: number, { node, proposing, chan
     return {
       what: say`${name} waits before it tries again.`,
       why: say`Another proposer overtook it with a higher ballot.`,
+      subject: node,
     };
   if (chance?.state === 'beaten')
     return {
@@ -168,6 +170,7 @@ function attemptLine(cluster: FaceCluster, slot: number, { node, proposing, chan
       // By hand, a ballot can begin before its value is named.
       what: proposing.wanted === '' ? say`${name} has no value yet.` : say`${name} wants ${wanted}.`,
       why: say`It asks for promises in ballot ${formatBallot(ballot)}${ofInstance(slot)}, and has ${tally}.`,
+      subject: node,
     };
   const { have, goal } = tally;
   const value = proposing.value ?? proposing.wanted;
@@ -182,6 +185,7 @@ function attemptLine(cluster: FaceCluster, slot: number, { node, proposing, chan
   return {
     what: say`${needsVotes({ node, slot, have, goal })}${chance === null ? '' : prospectOf(chance)}.`,
     why: say`${forced}${votes}. ${`A quorum is ${goal} of ${cluster.voters.length}`}.`,
+    subject: node,
   };
 }
 

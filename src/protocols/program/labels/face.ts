@@ -22,7 +22,7 @@ const saidFirst = phrase('firstKnower', ({ node }) => `${nameOf(node)} said so f
 function now(cluster: FaceCluster, slot: number): FaceHeadline | null {
   const [line, phase] = [instanceHeadline(cluster, slot), instancePhase(cluster, slot)];
   return line && phase?.wanted === ''
-    ? { ...line, what: say`${nameOf(phase.rank.node)} has proposed nothing yet.` }
+    ? { ...line, what: say`${nameOf(phase.rank.node)} has proposed nothing yet.`, subject: phase.rank.node }
     : line;
 }
 
@@ -56,8 +56,8 @@ export const decidingProgramFace: Face = {
     )[0]?.rank ?? null,
   owner: (message) => phases.read(message as ProgramMessage)?.rank.node ?? null,
   pill: (message: ProgramMessage) => paxosPill(message, decidingKinds[message.kind]!.name),
-  pendingProposal(cluster, slot) {
-    const proposal = pendingProposalOf(cluster, slot);
+  pendingProposal(cluster, slot, hidesGoal) {
+    const proposal = pendingProposalOf(cluster, slot, hidesGoal);
     return proposal && { ...proposal, value: (slot as PaxosSlot).proposing!.wanted || 'a value' };
   },
   now,

@@ -1,5 +1,5 @@
 /** Says what Raft's messages carry, and by which rule a server refuses one. */
-import type { VoteCast } from '#protocols/kit/log-steps.ts';
+import { refusing, type VoteCast } from '#protocols/kit/log-steps.ts';
 import type { Reaction, StepRecord } from '#protocols/kit/trace.ts';
 import { serverIn } from '#protocols/log-service/hand/standing.ts';
 import { clientGist, slotsText } from '#protocols/log-service/hand/words.ts';
@@ -55,7 +55,7 @@ export function votesCast(record: StepRecord): VoteCast[] {
       voter: reaction.node,
       rank: { round: request.term, node: 0 },
       isPreVote: request.type === 'pre-vote',
-      refusal: isGranted ? null : refusalText(record, reaction, request, reply),
+      ...(isGranted ? { refusal: null } : refusalOf(record, reaction, request, reply)),
     };
   });
 }
@@ -63,9 +63,9 @@ export function votesCast(record: StepRecord): VoteCast[] {
 const endText = (index: number, term: number): string =>
   index === 0 ? 'is empty' : `ends with entry ${index} of term ${term}`;
 
-function refusalText({ view }: StepRecord, reaction: Reaction, request: PreVote | RequestVote, reply: RaftMessage) {
+function refusalOf({ view }: StepRecord, reaction: Reaction, request: PreVote | RequestVote, reply: RaftMessage) {
   const voter = serverIn<RaftStanding>({ standing: () => reaction.standing }, reaction.node);
-  if (voter === undefined) return reply.type === 'refuse' ? reasons[reply.why] : '';
+  if (voter === undefined) return { refusal: reply.type === 'refuse' ? reasons[reply.why] : '' };
   const { term, lastIndex, lastTerm } = request;
   const candidate = reaction.input!.from;
   const own = voter.rank.round;
@@ -77,14 +77,21 @@ function refusalText({ view }: StepRecord, reaction: Reaction, request: PreVote 
   else if (own === term && (voter.vote ?? candidate) !== candidate) why = 'voted';
   switch (why) {
     case 'term':
-      return `it is in term ${own} already`;
+      return refusing('it is', `in term ${own} already`);
     case 'voted':
-      return `it has voted for ${voter.vote === reaction.node ? 'itself' : voter.vote ? view.name(voter.vote) : 'another'} in term ${term}`;
+      return refusing(
+        'it has',
+        `voted for ${voter.vote === reaction.node ? 'itself' : voter.vote ? view.name(voter.vote) : 'another'} in term ${term}`,
+      );
     case 'log':
-      return `its log is more up to date: it ${endText(voter.last, voter.lastTerm)}, and that of ${view.name(candidate)} ${endText(lastIndex, lastTerm)}${hasGrown ? ' in this request' : ''}`;
+      return refusing(
+        'its',
+        'log is more up to date',
+        `: it ${endText(voter.last, voter.lastTerm)}, and that of ${view.name(candidate)} ${endText(lastIndex, lastTerm)}${hasGrown ? ' in this request' : ''}`,
+      );
     case 'leader':
-      if (voter.isLeased) return `it has granted a lease, which runs until it fires ${CONTACT}`;
-      return voter.role === 'leader' ? 'it leads' : 'it still trusts its leader';
+      if (voter.isLeased) return refusing('it has', 'granted a lease', `, which runs until it fires ${CONTACT}`);
+      return refusing('it', voter.role === 'leader' ? 'leads' : 'still trusts its leader');
   }
 }
 

@@ -43,8 +43,8 @@ export interface BriefLine {
   readonly nodes: NodeId[];
   /** The steps that it tells, after the openings of the latest tries that it has folded. */
   readonly steps: LogLine[];
-  /** It is called only for lines in sight, so it may search the world. */
-  tell(world: World): Telling;
+  /** It is called only for lines in sight, so it may search the world. @param withholds whether a question is open */
+  tell(world: World, withholds?: boolean): Telling;
 }
 
 export interface Span {
@@ -108,7 +108,7 @@ export function spansOf(face: Face, words: readonly Word[], subjects: number): S
 }
 
 /** Returns a line as plain text, without what unfolds. */
-export function briefText(world: World, line: BriefLine): string {
-  const spans = spansOf(faceIn(world), line.tell(world).words, line.nodes.length);
+export function briefText(world: World, line: BriefLine, withholds = false): string {
+  const spans = spansOf(faceIn(world), line.tell(world, withholds).words, line.nodes.length);
   return `${subjectsText(line.nodes, world.names !== undefined)} ${spans.map(({ text }) => text).join('')}`.trim();
 }

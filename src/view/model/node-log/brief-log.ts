@@ -114,7 +114,10 @@ export class BriefLog {
     const { event: start, lost } = line.rows.find(({ event }) => event.type === 'start') ?? {};
     const opening =
       start?.type === 'start' && start.disk !== 'new'
-        ? eventLine('act', line, () => ({ words: [faultSentence(start, lost)] }), { steps: [line], end: line.end })
+        ? eventLine('act', line, (_, withholds) => ({ words: [faultSentence(start, lost, withholds)] }), {
+            steps: [line],
+            end: line.end,
+          })
         : requestLine(line, this.#context);
     if (only === null || all.length > 0 || opening !== null) return { opening, activities: all };
     // A node's own log has each of its steps. One without a short form is told in full.

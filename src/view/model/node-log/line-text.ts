@@ -177,8 +177,7 @@ function openingOf(rows: readonly LogRow[], { input }: ReadStep): string {
   if (input.type === 'broken') return `finds that its connection to ${nameOf(input.peer)} has broken`;
   const { event: start, lost } = rows.find(({ event }) => event.type === 'start') ?? {};
   if (start?.type !== 'start') return '';
-  // That a disk is unsafe is a verdict, and not something that the node did.
-  return start.disk === 'new' ? 'starts' : `restarts ${diskText(start.disk, lost).split(':')[0]}`;
+  return start.disk === 'new' ? 'starts' : `restarts ${diskText(start.disk, lost)}`;
 }
 
 function whoText(self: NodeId, nodes: readonly NodeId[], servers: readonly NodeId[]): string {

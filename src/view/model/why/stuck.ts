@@ -76,12 +76,9 @@ function serverWaits(known: WhyContext, { node, view }: NodeWorld): Reason | nul
   const since =
     term?.seq ??
     Math.max(world.terms.at(-1)?.seq ?? 0, world.terms.findLast((one) => one.node === node)?.untilSeq ?? 0);
-  if (
-    last === undefined ||
-    last.sentSeq < since ||
-    (protocol.messages[last.kind]!.name === 'join' && view?.replica?.memberStatus === 'member')
-  )
-    return null;
+  if (last === undefined || last.sentSeq < since) return null;
+  const { name } = protocol.messages[last.kind]!;
+  if (name === 'join' && view?.replica?.memberStatus === 'member') return null;
   const { elections } = faceIn(world);
   const candidacy = isLeader ? null : elections?.request(messageOf(protocol, last), node);
   if (candidacy && !elections!.isStillCandidate(view!, candidacy)) return null;
@@ -98,9 +95,11 @@ function serverWaits(known: WhyContext, { node, view }: NodeWorld): Reason | nul
     }),
   );
   if ([...states.values()].every((state) => state === 'answered')) return null;
+  const asking = isLeader ? null : elections?.asking?.(messageOf(protocol, last), node);
+  const action = asking ?? (name === 'join' ? 'asks to be a member' : `has sent ${name} to the others`);
   return reasonOf(
     last.sentBy!,
-    say`${nameOf(node)} ${actionText(protocol, last, isLeader)}. ${repliesTo({ node, seq }, null, states)}.`,
+    say`${nameOf(node)} ${action}. ${repliesTo({ node, seq }, null, states)}.`,
     [last.sentBy!],
     asked,
   );
@@ -123,20 +122,4 @@ function sameNomination({ trace, world, protocol }: WhyContext, flight: Flight):
     lastEntry: () => null,
   });
   return answer === 'granted' ? heard : undefined;
-}
-
-/**
- * Describes a packet as a verb phrase about its sender. The packet's own description is reused if it already has that
- * form.
- */
-function actionText(protocol: AnyProtocol, { kind, body, from }: Flight, isLeader: boolean): string {
-  const [action] =
-    /^(?:\S+ )?((?:asks|would|proposes) [^;]*)/
-      .exec(protocol.describe(protocol.decode(kind, new Reader(body))))
-      ?.slice(1) ?? [];
-  if (isLeader || action === undefined) return `has sent ${protocol.messages[kind]!.name} to the others`;
-  return action.replace(
-    /^would follow ([^\s,;:]+).*/,
-    (_, name) => `votes for ${name === nameOf(from) ? 'itself' : name}`,
-  );
 }

@@ -63,6 +63,10 @@ export interface NodeCard {
   readonly wantVerb: string;
   readonly proposalText: string;
   readonly proposalBrief: string;
+  /** Whether those two say how many replies it has. */
+  readonly isProposalTallied: boolean;
+  /** `2 of 3`; empty while a question is open. */
+  readonly tally: string;
   /** The node whose earlier vote dictates the value that this node proposes; 0 if there is none. */
   readonly boundBy: NodeId;
   /** The design token of the colour of the value that it proposes, or else of `otherVote`; empty if none. */

@@ -1,8 +1,10 @@
+import { withVerdict } from '#cluster/events/fault-text.ts';
 import { shownIslands } from '#cluster/network/bridges.ts';
 import type { ChosenWorld, NodeWorld, Term, World } from '#cluster/world/world.ts';
 import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
 import { regionOf } from '#cluster/network/regions.ts';
 import { inRank, type Face, type LabelledValue } from '#protocols/kit/face/face.ts';
+import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isDecided } from '../../model/chosen.ts';
@@ -14,7 +16,6 @@ import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
-import { shownText, withoutGoal } from '../../model/withheld.ts';
 import { fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
 import type { CardRow, CardRows, NodeCard } from './card.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
@@ -95,6 +96,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
   const rows = rowsOf(
     isClient(node.node) ? [] : isWhole ? face.logRows!(replica, node.up) : (face.slotRows?.(roles, view) ?? []),
   );
+  const [diskText, diskBrief] = diskTextsOf(node);
   const card = {
     node: node.node,
     title: nameOf(node.node),
@@ -125,10 +127,14 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     voteVerb: ownVote.verb,
     wantVerb: 'wants',
     unsaved: followsSlot ? unsavedVote(world, node, slot) : '',
-    ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up),
+    ...proposalFieldsOf(world, face, replica === undefined ? own : undefined, node.up, withholds),
     ...election,
-    ...campaignOf(world, node, election, rows[1]),
-    ...(tally !== null && { have: tally.have, goal: tally.goal, proposalText: `has ${tally.text}` }),
+    ...campaignOf(world, node, election, withholds),
+    ...(tally !== null && {
+      have: tally.have,
+      goal: tally.goal,
+      proposalText: `has ${withholds ? tally.withoutGoal : tally.text}`,
+    }),
     decider: showsSlot && !withholds && world.chosen.get(slot)?.quorum.includes(node.node) === true,
     counts: isWhole,
     chosen,
@@ -136,11 +142,12 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     rival,
     values: '',
     proposalInk: '',
+    tally: '',
     mistaken: !withholds && isMistaken(world.chosen.get(slot)),
     restarts: Math.max(0, node.incarnation - 1),
     error: node.error ?? '',
-    diskText: shownText(diskTextsOf(node)[0], withholds),
-    diskBrief: diskTextsOf(node)[1],
+    diskText: diskText === '' || withholds ? diskText : `${diskText}, unsafe`,
+    diskBrief,
     frozen: isFrozen(node, now),
     saving,
     faults: activeFaults(node, now)
@@ -149,7 +156,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
         const unsafe = Boolean(fault.unsafe) && !withholds;
         return {
           badge: badgeOf(fault, settings),
-          text: `${withDurations(fault.describe(settings))}${unsafe ? ': unsafe' : ''}`,
+          text: withVerdict(withDurations(fault.describe(settings)), unsafe),
           unsafe,
         };
       }),
@@ -159,8 +166,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
   const proposed = card.instead || (isValue ? card.proposal : '') || card.otherVote;
   if (proposed !== '' && face.outcome === undefined)
     card.proposalInk = valueInk(world, { slot: promiseSlot, value: proposed });
-  if (withholds)
-    for (const key of ['proposalText', 'proposalBrief', 'campaignTally'] as const) card[key] = withoutGoal(card[key]);
+  if (!withholds) card.tally = outOf(card.have, card.goal);
   const entry = isWhole && showsSlot && chosen === '' ? heldBy(world, node, slot) : null;
   const holds = entry === null ? '' : `${face.words.held} ${badgeText(world, entry.value)}`;
   const vote = hidden.length === 0 || isWhole ? '' : voteText(world, node, slot).value;
@@ -214,14 +220,14 @@ function memberStatusOf({ node, view }: NodeWorld, leaving: Focus['leaving']): N
 const diskTexts: Record<NodeWorld['disk'], readonly [full: string, brief: string]> = {
   new: ['', ''],
   kept: ['', ''],
-  'last-lost': ['without its last save, unsafe', 'save lost'],
-  'last-torn': ['with its last save torn, unsafe', 'save torn'],
-  erased: ['with an erased disk, unsafe', 'disk erased'],
+  'last-lost': ['without its last save', 'save lost'],
+  'last-torn': ['with its last save torn', 'save torn'],
+  erased: ['with an erased disk', 'disk erased'],
 };
 
 function diskTextsOf({ disk, up, lost }: NodeWorld): readonly [full: string, brief: string] {
   const hasLied = disk === 'kept' && up && lost !== undefined && lost.synced > 0;
-  return hasLied ? ['without saves that its disk had reported as synced, unsafe', 'saves lost'] : diskTexts[disk];
+  return hasLied ? ['without saves that its disk had reported as synced', 'saves lost'] : diskTexts[disk];
 }
 
 function badgeOf(fault: NodeFault, settings: FaultSettings): string {
@@ -239,20 +245,35 @@ function rowOf({ what = '', rank, text = '' }: Partial<LabelledValue> = {}): Car
 
 type ProposalFields = Pick<
   NodeCard,
-  'proposal' | 'instead' | 'isUnsettled' | 'proposalText' | 'proposalBrief' | 'boundBy' | 'have' | 'goal'
+  | 'proposal'
+  | 'instead'
+  | 'isUnsettled'
+  | 'proposalText'
+  | 'proposalBrief'
+  | 'isProposalTallied'
+  | 'boundBy'
+  | 'have'
+  | 'goal'
 >;
 
-function proposalFieldsOf(world: World, face: Face, view: SlotView | undefined, up: boolean): ProposalFields {
+function proposalFieldsOf(
+  world: World,
+  face: Face,
+  view: SlotView | undefined,
+  up: boolean,
+  hidesGoal: boolean,
+): ProposalFields {
   const proposal =
     !up || view === undefined || face.pendingProposal === undefined || face.trying(view) === null
       ? null
-      : face.pendingProposal(clusterOf(world), view);
+      : face.pendingProposal(clusterOf(world), view, hidesGoal);
   return {
     proposal: proposal?.value ?? '',
     instead: proposal?.instead ?? '',
     isUnsettled: proposal?.isUnsettled ?? false,
     proposalText: proposal?.text ?? '',
     proposalBrief: proposal?.brief ?? '',
+    isProposalTallied: proposal?.isTallied ?? false,
     boundBy: proposal?.bound?.node ?? 0,
     have: proposal?.have ?? 0,
     goal: proposal?.goal ?? 0,

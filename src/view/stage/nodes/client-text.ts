@@ -20,12 +20,20 @@ export function exchangeOf(world: World, { node, up, view, startedSeq }: NodeWor
   return last.result === null ? ['no answer'] : answerTexts(JSON.parse(last.operation), JSON.parse(last.result));
 }
 
+/** The failures that are told with a reason, without it. */
+const briefResults: { readonly [Type in ObservedResult['type']]?: string } = {
+  swapped: 'not swapped',
+  refused: 'refused',
+  'did-not-happen': 'did not happen',
+};
+
 function answerTexts(operation: ObservedOperation, result: ObservedResult): readonly string[] {
   const text = describeResult(result);
   if (result.type === 'begun') return [`ID ${result.transaction}`];
   if (result.type === 'value' && result.value === null) return ['no value'];
   if (result.type === 'value' && 'key' in operation) return [`${operation.key} is ${text}`, text, 'answered'];
-  if (result.type !== 'done') return [text, text.split(':')[0]!, 'failed'];
+  if (result.type === 'swapped' && result.swapped) return [text];
+  if (result.type !== 'done') return [text, briefResults[result.type] ?? text, 'failed'];
   if (operation.type === 'put' || operation.type === 'write') return [`${operation.key} = ${operation.value} ✓`, text];
   return [`${operation.type} ✓`, text];
 }

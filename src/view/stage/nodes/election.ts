@@ -4,6 +4,8 @@ import { connected } from '#cluster/network/topology.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { outOf } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { plural, pluralOf } from '#util/plural.ts';
+import { faceIn } from '../../model/cluster.ts';
 import { leadingOf } from '../../model/leader.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { hasElectedRoles } from './roles.ts';
@@ -39,20 +41,22 @@ export function electionOf(world: World, face: Face, { node, up, view }: NodeWor
   };
 }
 
-/** @param fact the server's progress, which names what it collects if it is the same tally */
+/** @param hidesGoal whether a question is open, which may be about the size of a quorum */
 export function campaignOf(
   world: World,
-  { node, up }: NodeWorld,
+  { node, up, view }: NodeWorld,
   { have = 0, goal = 0, trial, stands }: Election,
-  fact: { readonly label: string; readonly value: string },
+  hidesGoal: boolean,
 ): { readonly campaign: string; readonly campaignTally: string } {
   const role = hasElectedRoles(world) ? rolesOf(world, node)[0] : undefined;
   // A user's program reports its role, but no votes.
   if (!up || (goal === 0 && role !== 'candidate') || leadingOf(world, node) !== null)
     return { campaign: '', campaignTally: '' };
-  const count = outOf(have, goal);
+  const own = goal > 0 ? faceIn(world).election?.(view!.replica!)?.noun : undefined;
+  const noun = own ?? (trial ? 'pre-vote' : 'vote');
+  const tally = hidesGoal ? plural(have, noun) : `${outOf(have, goal)} ${pluralOf(noun)}`;
   return {
     campaign: trial ? 'pre-candidate' : (role ?? 'candidate'),
-    campaignTally: fact.value === count ? `${count} ${fact.label}` : stands ? `${count} votes` : '',
+    campaignTally: stands || own !== undefined ? tally : '',
   };
 }

@@ -1,5 +1,4 @@
 /** The parts of a node's card that fit at one size of the stage. The window and the exports both draw these. */
-import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { graphemesOf } from '#util/graphemes.ts';
 import type { Point } from '../layout/geometry.ts';
@@ -101,7 +100,7 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
   const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
-  const count = outOf(card.have, card.goal);
+  const counts = card.tally === '' ? [] : [card.tally];
   // Two lines have no room for both a value and another slot in full.
   const isTight = look.form === 'small' && card.otherSlot !== '' && proposal + card.otherVote !== '';
   const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
@@ -127,14 +126,9 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
         ],
     ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
     ['quiet', ...asidesOf(disc)],
-    [
-      'quiet',
-      proposal && card.proposalText,
-      card.proposalBrief,
-      ...(card.proposalBrief.includes(count) ? [count] : []),
-    ],
-    ['strong', card.campaign, card.campaign === 'pre-candidate' ? 'pre-vote' : 'candidate'],
-    card.votedFor === 0 ? ['quiet', card.campaignTally, count] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
+    ['quiet', proposal && card.proposalText, card.proposalBrief, ...(card.isProposalTallied ? counts : [])],
+    ['strong', card.campaign, card.trial ? 'pre-vote' : 'candidate'],
+    card.votedFor === 0 ? ['quiet', card.campaignTally, ...counts] : ['quiet', `votes for ${nameOf(card.votedFor)}`],
     ['quiet', isLagOnPlate(card, look) ? card.lag : '', `${card.lacks} behind`],
   ];
 }
@@ -219,7 +213,7 @@ function newsOf(card: NodeCard, look: NodeLook, { lines }: DiscText): News[] {
       isTold || card.otherSlot !== '' || wanted === disc.word ? '' : wanted && `${card.wantVerb} ${wanted}`,
       short(wanted, fits),
     ],
-    () => ['quiet', isTold || card.campaignTally === '' ? '' : outOf(card.have, card.goal)],
+    () => ['quiet', isTold || card.campaignTally === '' ? '' : card.tally],
     () => ['quiet', isTold || card.up || card.starting ? '' : 'down'],
     () => ['quiet', isTold ? '' : card.memberStatus],
   ];

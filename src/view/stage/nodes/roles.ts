@@ -1,7 +1,7 @@
 /** Says which roles the servers have: on the nodes where they differ, otherwise once for the whole stage. */
 import type { NodeWorld, World } from '#cluster/world/world.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
-import { nodeList } from '#protocols/kit/face/listing.ts';
+import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { faceIn } from '../../model/cluster.ts';
@@ -39,7 +39,7 @@ export function rolesLine(world: World, onNodes: boolean): string {
   const servers = [...world.nodes.keys()].filter((node) => !isClient(node));
   if (common !== null) {
     const who = servers.every((node) => rolesOf(world, node).length === common.length) ? 'node' : 'voting member';
-    return `Every ${who} is ${common.join(', ').replace(/, (?=\S+$)/, ' and ')}`;
+    return `Every ${who} is ${listText(common)}`;
   }
   if (onNodes) return '';
   return Object.keys(faceIn(world).roles)

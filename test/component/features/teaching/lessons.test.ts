@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { headlineOf } from '#view/model/headline.ts';
-import { countTexts, islandStatus } from '#view/model/islands.ts';
+import { headCountText, islandStatus } from '#view/model/islands.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { captionOf } from '#view/stage/captions.ts';
@@ -155,12 +155,12 @@ it('the story groups packets that were dropped by hand', async () => {
 describe('an island', () => {
   it('an island still counts a server that lost its disk towards the cluster size', async () => {
     const { run } = await playedTo('lost-disk', 12.6);
-    expect(countTexts(islandStatus(run.world!, run.actors))[0]).toBe('2 of 3 acceptors, 2 needed');
+    expect(headCountText(islandStatus(run.world!, run.actors))).toBe('2 of 3 acceptors, 2 needed');
   });
 
   it("a Raft island counts a new member as soon as the change is in the leader's log", async () => {
     const { run } = await playedTo('one-server-at-a-time', 5.2);
-    expect(countTexts(islandStatus(run.world!, [1, 2]))[0]).toBe('2 of 4 members, 3 needed: one more would do');
+    expect(headCountText(islandStatus(run.world!, [1, 2]))).toBe('2 of 4 members, 3 needed: one more would do');
   });
 
   it('an island with a leader needs only a phase-2 quorum', async () => {

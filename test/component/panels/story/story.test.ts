@@ -3,7 +3,7 @@ import { latestVotes } from '#renderer/features/experiments/latest-votes.ts';
 import { capital } from '#util/format.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { captionOf } from '#view/stage/captions.ts';
-import { countTexts, islandStatus, shownStatus } from '#view/model/islands.ts';
+import { headCountText, islandStatus, shownStatus } from '#view/model/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
@@ -125,7 +125,7 @@ describe('the headline', () => {
     const on = await opened('joint-consensus');
     await play(on, 5.2 * SECOND);
     const status = (...nodes: number[]) => islandStatus(on.run.world!, nodes);
-    expect(countTexts(status(1, 2, 3, 4, 5))[0]).toBe('3 of 3 old and 3 of 3 new members, a majority of each needed');
+    expect(headCountText(status(1, 2, 3, 4, 5))).toBe('3 of 3 old and 3 of 3 new members, a majority of each needed');
     expect([status(1, 2, 4), status(1, 2, 3), status(1, 4, 5)].map(({ able }) => able)).toEqual([true, false, false]);
   });
 

@@ -5,7 +5,7 @@ import { directionKey, isolate, unpartitioned } from '#cluster/network/topology.
 import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#cluster/setup/run.ts';
-import { countTexts, dropText, islandStatus, islandText } from '#view/model/islands.ts';
+import { headCountText, dropText, islandStatus, islandText } from '#view/model/islands.ts';
 import type { PaxosReplica } from '#protocols/paxos-family/view.ts';
 import { neighbour } from '#renderer/stage/layout/neighbour.ts';
 
@@ -28,17 +28,14 @@ describe('the status of an island', () => {
     expect(verdict(worldOf(1), [1])).toBe('1 of 1 acceptor · can choose');
   });
 
-  it("an island's status says how many nodes are missing, in every text length", () => {
+  it("an island's status says how many nodes are missing", () => {
     for (const [protocol, voters] of [
       ['paxos', 'acceptors'],
       ['raft', 'members'],
     ]) {
-      expect(countTexts(islandStatus(worldOf(5, {}, [], protocol), [4, 5]))).toEqual([
+      expect(headCountText(islandStatus(worldOf(5, {}, [], protocol), [4, 5]))).toBe(
         `2 of 5 ${voters}, 3 needed: one more would do`,
-        `2 of 5 ${voters}: one more would do`,
-        '2 of 5: one more would do',
-        '2/5, needs 3',
-      ]);
+      );
     }
   });
 
@@ -108,7 +105,7 @@ describe('an island whose nodes do not answer', () => {
     expect(islandStatus(world, [1, 2, 3])).toMatchObject({
       count: '1 of 3 acceptors',
       needed: '2 needed',
-      countShort: '1/3, needs 2',
+      countShort: '1/3',
       verdict: 'cannot choose: 2 frozen',
       able: false,
     });

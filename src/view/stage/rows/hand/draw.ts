@@ -10,7 +10,7 @@ import type { VoteCell } from './votes.ts';
 
 const GAP = 3;
 const HEADING_HEIGHT = HEAD_HEIGHT - NOTES_HEIGHT - GAP;
-const SIGNS = { Copy: 'M0-3v6M-2.5.5L0 3l2.5-2.5', Confirm: 'M-3 0l2 2.5L3-2' };
+const SIGNS = { copy: 'M0-3v6M-2.5.5L0 3l2.5-2.5', confirm: 'M-3 0l2 2.5L3-2' };
 const CHANGES = { appended: '--text', overwritten: '--danger', removed: '--danger', committed: '--text-3' };
 
 interface Box {
@@ -76,10 +76,10 @@ export function drawLogControls(
     columns.flatMap(({ from, to, x, width, cells }, place) => {
       if (from < to || from <= Math.max(row.snapshot, row.forgotten)) return [];
       const box = { width: width - GAP, height: row.height - gap };
-      const { label = '', isInReach = false } = controls.entry(row, from) ?? {};
+      const { label = '', isInReach = false, confirms = false } = controls.entry(row, from) ?? {};
       const isEmpty = cells[i] === null;
       const isButton = isEmpty && 12 * emsOf(label) + 6 <= box.width;
-      const offered = label && (isButton ? drawButton(box, label, isInReach) : drawSign(box, label, isEmpty));
+      const offered = label && (isButton ? drawButton(box, label, isInReach) : drawSign(box, confirms, isEmpty));
       const data = { 'data-log-control': label ? `${row.node}:${from}` : undefined, 'data-offer': label || undefined };
       return layer(`entry ${row.node} ${place}`, data, x, row.y + gap / 2, (isEmpty ? drawBlank(box) : '') + offered);
     }),
@@ -142,10 +142,10 @@ function rounded({ width, height }: Box): Attributes {
 const drawBlank = (box: Box): string => element('rect', { ...rounded(box), fill: '--sunken', 'fill-opacity': 0.45 });
 
 /** Stands for a button where there is no room for one. On an entry, it keeps to the corner. */
-function drawSign({ width, height }: Box, label: string, isEmpty: boolean): string {
+function drawSign({ width, height }: Box, confirms: boolean, isEmpty: boolean): string {
   const [x, y] = isEmpty ? [width / 2, height / 2] : [width - 6, height - 6];
   const transform = `translate(${x} ${y})`;
-  const d = SIGNS[label as keyof typeof SIGNS];
+  const d = confirms ? SIGNS.confirm : SIGNS.copy;
   return control(
     element('circle', { transform, r: 6, fill: '--surface', stroke: '--text-3' }) +
       element('path', { transform, d, fill: 'none', stroke: '--text', 'stroke-width': 1.25 }),

@@ -23,6 +23,8 @@ export interface CellControl extends CellOffers {
 
 export interface EntryControl extends CellControl {
   readonly isInReach: boolean;
+  /** Whether the server has the entry, and the leader has yet to hear so. */
+  readonly confirms?: boolean;
 }
 
 export const NO_CONTROL: CellControl = { label: '', click: null, menu: [] };
@@ -96,11 +98,11 @@ export function entryControls(
     const has = slot <= row.applied ? !differs : isInSnapshot || (isHeld && isSameRank === true);
     const isConfirmed = leader.match ? (leader.match[node] ?? 0) >= slot : !leader.lacking?.[slot]?.includes(node);
     const name = view.name(node);
-    const label = !has ? 'Copy' : isConfirmed || slot <= source.applied ? '' : 'Confirm';
-    const title =
-      label === 'Confirm'
-        ? `Let ${name} confirm ${word} ${index} to ${from}`
-        : `Copy ${what} to ${name}${has ? ', which has it already' : ''}`;
+    const confirms = has && !isConfirmed && slot > source.applied;
+    const label = confirms ? 'Confirm' : has ? '' : 'Copy';
+    const title = confirms
+      ? `Let ${name} confirm ${word} ${index} to ${from}`
+      : `Copy ${what} to ${name}${has ? ', which has it already' : ''}`;
     return {
       ...button(
         label,
@@ -110,6 +112,7 @@ export function entryControls(
         offer(`Let ${from} and ${name} talk, with a heartbeat`, { type: 'talk', nodes: [acting, node] }),
       ),
       isInReach: isInReach(view, acting, node),
+      confirms,
     };
   };
 }

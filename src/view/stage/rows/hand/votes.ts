@@ -58,9 +58,9 @@ export function voteCell(world: World, acting: NodeId, node: NodeId, answer: Vot
   if (answer?.refusal === null) return answer.isPreVote ? preVoted : voted;
   if (answer !== undefined) {
     const rule = answer.refusal && `: ${answer.refusal}`;
-    const gist = answer.refusal.split(/[:,] /)[0]!.replace(/^(it (has|is)|its?) /, '');
-    const texts = gist === '' ? [] : [`refused${rule}`, `refused: ${gist}`, `no: ${gist}`];
-    return cell('refused', `refused ${whom}${rule}`, ...texts, 'refused');
+    const gist = answer.gist ?? '';
+    const texts = gist === '' ? [] : [`refused: ${gist}`, `no: ${gist}`];
+    return cell('refused', `refused ${whom}${rule}`, ...(rule ? [`refused${rule}`] : []), ...texts, 'refused');
   }
   if (voter === undefined) return cell('absent', 'is down', '× down');
   if (isInRank && candidate.role === 'leader' && voter.leader === acting)
