@@ -179,7 +179,7 @@ it('a pre-candidate shows its own tally instead of its last vote', async () => {
 
 it('a pre-candidate is not called a candidate, however narrow its plate', async () => {
   const { run } = await scene({ us: 1000 });
-  const card = { ...cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS), campaign: 'pre-candidate' };
+  const card = { ...cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS), campaign: 'pre-candidate', trial: true };
   const look = looks.find(({ form }) => form === 'small')!;
   const widths = Array.from({ length: 100 }, (_, i) => 20 + i);
   const said = widths.flatMap((plateWidth) => figureOf(card, { ...look, plateWidth }).lines.map(({ text }) => text));

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { shownIslands } from '#cluster/network/bridges.ts';
 import type { World } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
+import { answersTo } from '#view/model/acting-server.ts';
 import { headlineOf } from '#view/model/headline.ts';
 import { islandStatus, shownStatus } from '#view/model/islands.ts';
 import { detailOf, situationOf } from '#view/model/situation.ts';
@@ -10,6 +11,7 @@ import { slotInFocus } from '#view/model/slots.ts';
 import { ANSWER_FIRST, withheldSentence } from '#view/model/withheld.ts';
 import { captionOf } from '#view/stage/captions.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
+import { voteCell } from '#view/stage/rows/hand/votes.ts';
 import { logRow, shownSentence } from '#view/text/log.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { Played } from '#test/support/trace.ts';
@@ -98,6 +100,17 @@ describe('a caption', () => {
     for (const node of down) run.command({ type: 'crash', node, point: 'now' });
     expect(shownIslands(run.world).map((nodes) => shownStatus(run.world, nodes).verdict)).toEqual(verdicts);
   });
+});
+
+it('a narrow cell gives the gist of a refusal', () => {
+  const run = Played.byHand({ protocol: 'raft', nodes: 3, config: { preVote: false } });
+  run.type('n1 asks n2 for votes', 'n3 asks n2 for votes in term 1');
+  expect(voteCell(run.world, 3, 2, answersTo(run.world, 3).get(2)).texts).toEqual([
+    'refused: it has voted for n1 in term 1',
+    'refused: voted for n1 in term 1',
+    'no: voted for n1 in term 1',
+    'refused',
+  ]);
 });
 
 describe('while a question is open', () => {

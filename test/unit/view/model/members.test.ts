@@ -42,11 +42,10 @@ describe('members', () => {
   it("a new member counts towards an island's quorum only once the change has taken effect", () => {
     const added: EventBody = { type: 'added', node: 4, groups: [[1, 2, 3, 4, 16]] };
     const up: EventBody = { type: 'start', node: 4, incarnation: 1, disk: 'new' };
-    const counted = (...more: readonly EventBody[]) =>
-      islandStatus(worldAfter(added, up, ...more), [1, 2, 3, 4]).countShort;
-    expect(counted()).toBe('3/3, needs 2');
-    expect(counted(decided, applied(10))).toBe('3/3, needs 2');
-    expect(counted(decided, applied(11))).toBe('4/4, needs 3');
+    const counted = (...more: readonly EventBody[]) => islandStatus(worldAfter(added, up, ...more), [1, 2, 3, 4]);
+    expect(counted()).toMatchObject({ countShort: '3/3', needed: '2 needed' });
+    expect(counted(decided, applied(10))).toMatchObject({ countShort: '3/3', needed: '2 needed' });
+    expect(counted(decided, applied(11))).toMatchObject({ countShort: '4/4', needed: '3 needed' });
     const further: EventBody = { type: 'members', node: 1, slot: 30, members: [2, 3, 4] };
     expect(votersOf(worldAfter(added, up, decided, applied(22), further))).toEqual([1, 2, 3, 4]);
     expect(votersOf(worldAfter(added, up, decided, applied(29), further))).toEqual([2, 3, 4]);
