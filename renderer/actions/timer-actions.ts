@@ -20,7 +20,7 @@ export const fitTimersAction: Action = {
     const changes = settingChanges(world, { type: 'configure', seq: 0, at: 0, config: fittedConfig(world) });
     if ((await run.command({ type: 'configure', config: fittedTimers(world) }, 'Fit the timers')) === null) return;
     const shown = changes.filter(({ name }) => run.protocol.settings?.some(({ fields }) => name in fields));
-    const detail = asSentences(shown.map(({ text }) => text.replace(':', '')).join(', '));
+    const detail = asSentences(shown.map(({ text, clause = text }) => clause).join(', '));
     ui.toast({ tone: 'done', title: 'The timers were fitted', detail });
   },
 };

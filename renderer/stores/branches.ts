@@ -105,6 +105,7 @@ export const useBranches = defineStore('branches', () => {
         tone: 'done',
         title: `Undone: ${answer.value}`,
         detail: '',
+        topic: 'undone',
         action: { label: 'Redo', perform: () => void redo() },
       });
   }
@@ -119,9 +120,7 @@ export const useBranches = defineStore('branches', () => {
   // A new act leaves nothing to redo.
   watch(
     () => undoLabels.value?.redo === '',
-    (isSpent) => {
-      for (const { id, action } of isSpent ? ui.toasts : []) if (action?.label === 'Redo') ui.dismiss(id);
-    },
+    (isSpent) => isSpent && ui.dismissTopic('undone'),
   );
 
   return { list, undoLabels, current, counterpart, switchTo, rename, remove, compare, showComparison, undo, redo };

@@ -29,7 +29,7 @@ const PACE = { shown: { least: 1000, times: 3 }, hidden: { least: 3000, times: 2
 const STATES_FIRST = 50_000;
 export const STATES_MORE = 10;
 export const STATES_MAX = 10_000_000;
-const ALARM = 'The client history is not linearizable';
+const ALARM_TOPIC = 'not-linearizable';
 
 export interface VerdictAtMoment extends HistoryEvidence {
   readonly seq: number;
@@ -192,8 +192,7 @@ export const useLinearizability = defineStore('linearizability', () => {
   watch(shown, (now) => now && dismiss());
 
   function dismiss(): void {
-    const told = ui.toasts.find(({ title }) => title === ALARM);
-    if (told !== undefined) ui.dismiss(told.id);
+    ui.dismissTopic(ALARM_TOPIC);
   }
 
   /** Shows the violation toast, once per run. */
@@ -205,7 +204,8 @@ export const useLinearizability = defineStore('linearizability', () => {
     ui.toast({
       tone: 'problem',
       aboutRun: true,
-      title: ALARM,
+      topic: ALARM_TOPIC,
+      title: 'The client history is not linearizable',
       detail:
         timeline.incident?.kind === 'wrong-reply'
           ? `${timeline.incident.headline}.`

@@ -197,7 +197,12 @@ export const useRun = defineStore('run', () => {
     try {
       const answer = await request;
       if (!answer.ok && answer.error !== CANCELLED)
-        ui.toast({ tone: 'refused', title: failureTitle(what), detail: asSentences(answer.error) });
+        ui.toast({
+          tone: 'refused',
+          title: failureTitle(what),
+          detail: asSentences(answer.error),
+          topic: answer.topic,
+        });
       return answer;
     } catch (error) {
       const detail =

@@ -52,7 +52,7 @@ export const useTimeline = defineStore('timeline', () => {
     const { at, seq } = run.past ?? { at: Infinity, seq: Infinity };
     return judged.value.map((one): DatedExpectation =>
       one.since > at || (one.seq ?? 0) > seq
-        ? { text: one.text, since: one.since, state: 'open', why: '' }
+        ? { text: one.text, since: one.since, state: 'open', why: '', ...(one.rule && { rule: one.rule }) }
         : { ...one, why: withMoments(one.why), ...(one.warning && { warning: withMoments(one.warning) }) },
     );
   });

@@ -89,6 +89,11 @@ export const useUi = defineStore('ui', () => {
     toasts.value = toasts.value.filter((shown) => shown.id !== id);
   }
 
+  function dismissTopic(topic: string): void {
+    if (toasts.value.some((shown) => shown.topic === topic))
+      toasts.value = toasts.value.filter((shown) => shown.topic !== topic);
+  }
+
   function dismissAll(): void {
     toasts.value = [];
   }
@@ -151,6 +156,7 @@ export const useUi = defineStore('ui', () => {
     toast,
     problem,
     dismiss,
+    dismissTopic,
     dismissAll,
     dismissVerdicts,
     open,

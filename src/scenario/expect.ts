@@ -42,6 +42,13 @@ export function expectedOf(written: readonly Expectation[], until: number, heade
   return { list, until, run, ...(finalStep !== null && { finalStep }), ...(unplaced.length > 0 && { unplaced }) };
 }
 
+function ruleOf({ subject, within, after }: Expectation): Pick<DatedExpectation, 'rule'> {
+  if (subject.type !== 'occurs' || subject.pattern.type !== 'violated' || subject.pattern.check === null) return {};
+  const mustHold = subject.max === 0;
+  const isCounted = !mustHold && (subject.min !== 1 || subject.max !== null);
+  return isCounted ? {} : { rule: { check: subject.pattern.check, mustHold, within, after } };
+}
+
 interface ExpectationCase {
   readonly expectation: Expectation;
   state: ExpectationState['state'];
@@ -63,6 +70,8 @@ interface ExpectationCase {
   lastStep: number;
   /** What there was to judge, if the condition needs anything. */
   basis?: string;
+  /** The verdict on the clients' history, if `why` or the warning tells it. */
+  toldHistory?: string;
   remark?: Pick<ExpectationState, 'restsOn' | 'warning'>;
 }
 
@@ -270,13 +279,23 @@ export class ExpectationJudge {
     return this.judged().map((one) => this.stateOf(one));
   }
 
+  /** Whether the state of an expectation already tells this verdict on the clients' history. */
+  tellsHistory(verdict: string): boolean {
+    return this.judged().some(({ toldHistory }) => toldHistory === verdict);
+  }
+
   /** How far each expectation has come. */
   progress(): readonly Readonly<Pick<ExpectationCase, 'occurred' | 'deadline' | 'lastStep'>>[] {
     return this.cases;
   }
 
   dated(): DatedExpectation[] {
-    return this.judged().map((one) => ({ ...this.stateOf(one), since: one.since, ...(one.seq && { seq: one.seq }) }));
+    return this.judged().map((one) => ({
+      ...this.stateOf(one),
+      since: one.since,
+      ...(one.seq && { seq: one.seq }),
+      ...ruleOf(one.expectation),
+    }));
   }
 
   /** A check of a program's reports that found nothing meets an expectation only if it had something to check. */
@@ -330,7 +349,8 @@ export class ExpectationJudge {
   }
 
   /** Says what a limit that has held up to `end` (µs) rests on, or else why it proves less than it seems to. */
-  private groundsOf({ expectation, occurred, opensAt, basis }: ExpectationCase, end: number) {
+  private groundsOf(one: ExpectationCase, end: number) {
+    const { expectation, occurred, opensAt, basis } = one;
     const { within, after } = expectation;
     const found = this.evidence.weigh(expectation, occurred);
     const closes = Math.min(end, opensAt + (within ?? Infinity));
@@ -345,8 +365,10 @@ export class ExpectationJudge {
     if (this.start !== undefined && this.seq === 0 && end <= this.start.at + 1)
       return { warning: 'tests nothing, because no time passes in this step: give it "for" or "until"' };
     const history = isAboutAnyCheck(expectation) && occurred === 0 ? this.history!.verdict() : null;
-    if (history?.verdict === 'violation' && !this.cases.some((other) => isAboutLinearizability(other.expectation)))
+    if (history?.verdict === 'violation' && !this.cases.some((other) => isAboutLinearizability(other.expectation))) {
+      one.toldHistory = history.verdict;
       return { warning: `does not cover ${LINEARIZABILITY}, and ${history.why}` };
+    }
     const span = !this.isByHand
       ? `for ${watched}`
       : after === null
@@ -401,6 +423,7 @@ export class ExpectationJudge {
     if (after !== null || within !== null)
       return this.decide(one, 'not-evaluated', `${LINEARIZABILITY} is judged when the run is over`);
     const { verdict, operations, why } = this.history!.verdict();
+    one.toldHistory = verdict;
     if (verdict === 'unknown' || operations.invoked === 0) return this.decide(one, 'not-evaluated', why);
     const { min, max } = boundsOf(subject);
     if (verdict === 'none')

@@ -16,6 +16,7 @@ import type { Occurrence, ConditionVocabulary } from './conditions.ts';
 import { looksExact } from './exact-expectations.ts';
 import { TIME_MAX_US, timeUs } from './quantity.ts';
 import { ambiguity } from '#util/spelling.ts';
+import type { PlacedRemark } from '#cluster/run-file/error.ts';
 
 export type ExpectationSubject =
   /** The pattern occurs `min` to `max` times; a null `max` is unbounded. */
@@ -33,7 +34,7 @@ export type ExpectationSubject =
 
 export interface Expectation {
   /** Says, with the line, that the file gives it nothing to judge. It is shown on opening, and decides no verdict. */
-  readonly forewarning?: string;
+  readonly forewarning?: PlacedRemark;
   /** The expectation as written in the file. */
   readonly text: string;
   readonly subject: ExpectationSubject;
@@ -186,7 +187,7 @@ function timeOf(text: string): number {
 }
 
 export function warningsBeforeRun(list: readonly Expectation[] = []): string[] {
-  return list.flatMap(({ forewarning }) => forewarning ?? []);
+  return list.flatMap(({ forewarning }) => forewarning?.text ?? []);
 }
 
 export function expectsViolation(subject: ExpectationSubject): boolean {

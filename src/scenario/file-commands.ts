@@ -22,7 +22,7 @@ import { withRole } from '#cluster/script/leader-placeholder.ts';
 import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
 import { STEP_LENGTH_MAX } from './trace/read-step.ts';
 import { CONDITION_LENGTH_MAX } from './conditions.ts';
-import { TIME_MAX_US, timeSchema } from './quantity.ts';
+import { TIME_MAX_US, timeSchema, timeText } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#cluster/network/regions.ts';
 import { STOP_STANDS_ALONE } from '#cluster/execute/stop.ts';
@@ -41,7 +41,7 @@ export function namingServers(message: string): string {
 export const nodeSchema = z
   .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8])$/)])
   .transform((given) => (typeof given === 'string' ? actorNamed(given)! : given))
-  .describe(`${ANY_SERVER}, or a client from c1 to c${CLIENTS_MAX}`);
+  .meta({ description: `${ANY_SERVER}, or a client from c1 to c${CLIENTS_MAX}`, definition: 'node' });
 
 const ROLES: Record<string, NodeId> = { leader: LEADER, 'the leader': LEADER, follower: FOLLOWER };
 
@@ -52,7 +52,7 @@ const actorSchema = z
     z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8]|leader|the leader|follower)$/),
   ])
   .transform((given) => (typeof given !== 'string' ? given : (ROLES[given] ?? actorNamed(given)!)))
-  .describe(`${ANY_SERVER}, a client from c1 to c${CLIENTS_MAX}, leader or follower`);
+  .meta({ description: `${ANY_SERVER}, a client from c1 to c${CLIENTS_MAX}, leader or follower`, definition: 'actor' });
 
 const nodesSchema = z.array(nodeSchema).max(ACTORS_MAX);
 const actorsSchema = z.array(actorSchema).max(ACTORS_MAX);
@@ -63,9 +63,10 @@ const actorOrListSchema = z
 
 const presetNames = presets.map((preset) => preset.name) as [string, ...string[]];
 
-const settingsSchema = z
-  .union([z.enum(presetNames), z.record(z.string(), z.unknown())])
-  .describe(`the name of a preset (${presetNames.join(', ')}), or settings by fault (${names(linkFaults)})`);
+const settingsSchema = z.union([z.enum(presetNames), z.record(z.string(), z.unknown())]).meta({
+  description: `the name of a preset (${presetNames.join(', ')}), or settings by fault (${names(linkFaults)})`,
+  definition: 'network',
+});
 
 /** A preset, or the settings that differ from the default or current network. */
 export const networkChangeSchema = settingsSchema.transform((given, context) => {
@@ -315,9 +316,10 @@ export function withIssueOnError<T>(
     return check();
   } catch (error) {
     if (error instanceof FieldError) {
-      const { keys, problem: message } = error;
+      const { keys } = error;
+      const { message, mismatch } = error.withUnits(timeText);
       const inner = keys[0] === root ? keys.slice(1) : keys;
-      context.addIssue({ code: 'custom', path: [...path, ...inner], message });
+      context.addIssue({ code: 'custom', path: [...path, ...inner], message, params: { mismatch } });
       return null;
     }
     if (error instanceof TopologyError) {

@@ -228,13 +228,9 @@ function quantity(units: string): string {
   return `^\\s*[0-9]+(\\.[0-9]+)?\\s*(${units})\\s*$`;
 }
 
-function shared(schema: JsonSchema): JsonSchema {
-  const { description, ...rest } = schema;
-  if (typeof description === 'string') {
-    if (description.startsWith('a node from')) return reference(description.endsWith('or follower') ? 'actor' : 'node');
-    if (description.startsWith('a time')) return reference('time');
-    if (description.startsWith('the name of a preset')) return reference('network');
-  }
+/** Replaces each part whose zod schema names a `definition` with a reference to that, and drops the descriptions. */
+function shared({ description: _, definition, ...rest }: JsonSchema): JsonSchema {
+  if (typeof definition === 'string') return reference(definition);
   return Object.fromEntries(Object.entries(rest).map(([keyword, value]) => [keyword, sharedIn(value)]));
 }
 

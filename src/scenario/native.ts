@@ -49,7 +49,7 @@ function nativeValue(field: string, { unit }: NativeSetting, given: unknown): nu
   if (unit === undefined && isOn !== null) return isOn;
   if (unit !== undefined && /^[1-9]\d{0,8}$/.test(text)) return Number(text);
   const expected = unit === undefined ? 'true or false' : `a whole number of ${unit} above 0, without a unit`;
-  throw new ProtocolError(field, `must be ${expected}, not ${JSON.stringify(given)}`);
+  throw new ProtocolError(field, { expected, found: given, shown: JSON.stringify(given) });
 }
 
 function nativeName({ native }: KnownSystem, key: string): string | undefined {

@@ -17,6 +17,7 @@ import {
   PROBLEMS_MAX,
   RunFileError,
   type FileProblem,
+  type PlacedRemark,
 } from '#cluster/run-file/error.ts';
 import { readJson } from '#cluster/run-file/json.ts';
 import { newerVersionText, type FileFormat } from '#cluster/run-file/versions.ts';
@@ -44,7 +45,7 @@ import { withQuotedSteps } from './trace-lines.ts';
 import type { Plain } from './units.ts';
 import { yamlProblem } from './yaml-problems.ts';
 import { yamlWarnings } from './yaml-warnings.ts';
-import { dropEmptyGroups, joinDecimalCommas, keepTexts, quoteSourceInError, withPlainSpaces } from './source-text.ts';
+import { dropEmptyGroups, joinDecimalCommas, keepTexts, mismatchInFile, withPlainSpaces } from './source-text.ts';
 import { respell } from './respell.ts';
 import { systemNamed, systems } from '#protocols/systems.ts';
 import { withNames } from '#util/names.ts';
@@ -70,6 +71,8 @@ export class ScenarioError extends Refusal {
 export interface ReadScenario extends Scenario {
   /** Up to ten warnings about likely mistakes, each with its line. */
   readonly remarks: readonly string[];
+  /** Those about a field, as data. */
+  readonly fieldRemarks?: readonly PlacedRemark[];
   /** Those of them that hold only while nothing else turns a fault on. */
   readonly idleFaults?: readonly IdleRemark[];
   /** Those of its steps By hand, if there are any. */
@@ -255,8 +258,9 @@ function validated(
   const schema = 'program' in given ? programScenarioSchema : builtIn;
   const result = schema.safeParse(given);
   if (result.success) {
-    const placed = (place: readonly PropertyKey[], message: string): string => {
-      return fileProblemText(name, { line: lineOf(document, place, null, lines), field: fieldText(place), message });
+    const placed = (place: readonly PropertyKey[], message: string): PlacedRemark => {
+      const problem = { line: lineOf(document, place, null, lines), field: fieldText(place), message };
+      return { ...problem, text: fileProblemText(name, problem) };
     };
     const remarks = [
       ...remarksOn(given, result.data).map(({ path, message }) => placed(placeOf(path), message)),
@@ -273,14 +277,16 @@ function validated(
       remark: placed(placeOf(path), message),
       unlessOn,
     }));
+    const fieldRemarks = [...idle.map(({ remark }) => remark), ...remarks];
     // A trace's headings and blank lines are kept as comments too.
     const comments = 'trace' in given || /#|\/\//.test(text) ? commentsOfFile(document, result.data) : [];
     return {
       ...result.data,
       expect,
       ...(comments.length > 0 && { comments }),
-      remarks: [...written.warnings, ...idle.map(({ remark }) => remark), ...remarks].slice(0, PROBLEMS_MAX),
-      ...(idle.length > 0 && { idleFaults: idle }),
+      remarks: [...written.warnings, ...fieldRemarks.map((one) => one.text)].slice(0, PROBLEMS_MAX),
+      ...(fieldRemarks.length > 0 && { fieldRemarks: fieldRemarks.slice(0, PROBLEMS_MAX) }),
+      ...(idle.length > 0 && { idleFaults: idle.map(({ remark, unlessOn }) => ({ remark: remark.text, unlessOn })) }),
       ...(lesson && { lesson }),
     };
   }
@@ -292,7 +298,7 @@ function validated(
       line: lineOf(document, place, key, lines),
       field: fieldText(place),
       message:
-        quoteSourceInError(namingServers(problem.message), document, place, text) +
+        namingServers(problem.mismatch ? mismatchInFile(problem.mismatch, document, place, text) : problem.message) +
         commandHint(problem.path, document.getIn(place)) +
         commaHint(document.getIn(field.slice(0, -1), true), field.slice(-1), text),
     };
@@ -301,7 +307,7 @@ function validated(
 }
 
 /** @param remarks receives the warnings about the given states that steps start from */
-function lessonIn(written: ScenarioSource, scenario: Scenario, remarks: string[]): LessonStep[] {
+function lessonIn(written: ScenarioSource, scenario: Scenario, remarks: PlacedRemark[]): LessonStep[] {
   const { name, document, lines, given } = written;
   const problem = (path: readonly PropertyKey[], message: string): FileProblem => {
     return { line: lineOf(document, path, null, lines), field: fieldText(path), message };
@@ -314,7 +320,8 @@ function lessonIn(written: ScenarioSource, scenario: Scenario, remarks: string[]
     problem,
     scenario(fields, place) {
       const started = scenarioIn(written, fields, (path) => [...place, ...path]);
-      remarks.push(...started.remarks.filter((remark) => remark.includes(fieldText([...place, 'given']))));
+      const givenField = fieldText([...place, 'given']);
+      remarks.push(...(started.fieldRemarks ?? []).filter(({ field }) => field.startsWith(givenField)));
       return started;
     },
   });

@@ -94,7 +94,7 @@ export function timeSchema(min: number, max: number, range: string) {
       context.addIssue({ code: 'invalid_value', values: [], message: expected });
       return z.NEVER;
     })
-    .describe(expected);
+    .meta({ description: expected, definition: 'time' });
 }
 
 /** Formats µs so that `timeUs` reads them back exactly: `1.25 s`, `500 ms`, `350 µs`. */

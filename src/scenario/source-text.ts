@@ -1,6 +1,7 @@
 /** Recovers a scenario's source text where YAML altered it, for text fields and error messages. */
 import { isCollection, isMap, isScalar, isSeq, visit, type Document, type Pair, type Scalar, type YAMLMap } from 'yaml';
-import { timeText } from './quantity.ts';
+import { isPlain } from './units.ts';
+import { mismatchText, type Mismatch } from '#util/field-error.ts';
 import { ambiguity } from '#util/spelling.ts';
 
 /** Fields that are always text: `value: 42` proposes "42", and `1e3` is not 1000. */
@@ -46,56 +47,43 @@ export function keepSource(node: Scalar): boolean {
   return true;
 }
 
-export function quoteSourceInError(
-  given: string,
+/** Words a mismatch with the value as the file spells it, and with advice where YAML has probably misread it. */
+export function mismatchInFile(
+  mismatch: Mismatch,
   document: Document.Parsed,
   path: readonly PropertyKey[],
   text: string,
 ): string {
-  const message = withUnits(given);
+  const { expected, found, takes } = mismatch;
+  const message = mismatchText(mismatch);
   const node = document.getIn(path, true);
-  if (message.startsWith('must be') && message.endsWith(', not null') && isScalar(node)) {
+  if (found === null && isScalar(node)) {
     if (isEmpty(node)) {
       const hint = /^\S/.test(node.comment ?? '') ? '. A # starts a comment: put text with one in quotation marks' : '';
-      return `is empty: ${message.slice(0, -', not null'.length)}${hint}`;
+      return `is empty: must be ${expected}${hint}`;
     }
-    return message.startsWith('must be text')
+    return takes === 'text'
       ? `${message}, which stands for no value: for the word, put it in quotation marks`
       : message;
   }
-  if (message.startsWith('must be a list') && typeof path.at(-1) === 'number' && isScalar(node))
+  if (takes === 'list' && typeof path.at(-1) === 'number' && isScalar(node))
     return `${message}: give each inner list its own brackets, as in [[a, b], [c]]`;
-  if (/^must be text .* not an object$/.test(message))
+  if (takes === 'text' && isPlain(found))
     return `${message}: text with a colon and a space in it needs quotation marks around it`;
-  const found = / (not|unlike) ("(?:[^"\\]|\\.)*"?…?|[\w.+-]+)$/.exec(message);
-  const written = found === null ? null : writtenAt(document, path, text);
-  const cause =
-    found === null || written === null || TEXT_FIELDS.includes(String(path.at(-1))) ? null : ambiguity(written);
+  const written =
+    found === undefined || (typeof found === 'object' && found !== null) ? null : writtenAt(document, path, text);
+  if (written === null) return message;
+  const cause = TEXT_FIELDS.includes(String(path.at(-1))) ? null : ambiguity(written);
   if (cause !== null) return cause;
-  if (found === null || written === null || isPartOf(found[2]!, written)) return message;
-  return `${message.slice(0, found.index)} ${found[1]} ${written}${percentHint(message, written)}`;
+  if (isPartOf(found, written)) return message;
+  // A user who writes the share 10 probably means 10 %.
+  const isPercent = takes === 'share' && Number(written) > 1 && Number(written) <= 100;
+  return mismatchText({ expected, shown: written }) + (isPercent ? `: write ${written} % if you mean that` : '');
 }
 
-/** Whether an error message quotes only a part of the written value. Such a quotation already pinpoints the mistake. */
-function isPartOf(quoted: string, written: string): boolean {
-  return quoted.startsWith('"') && quoted !== written && written.includes(quoted.slice(1, -1));
-}
-
-/** Returns a hint to add a percent sign if a share is too large: a user who writes 10 probably means 10 %. */
-function percentHint(message: string, written: string): string {
-  return message.includes(' a share from ') && Number(written) > 1 && Number(written) <= 100
-    ? `: write ${written} % if you mean that`
-    : '';
-}
-
-export function withUnits(message: string): string {
-  const time = (digits: string): string => timeText(Number(digits));
-  return message
-    .replace(
-      /\ba whole number from (\d+) to (\d+) µs/,
-      (_all, from: string, to: string) => `a time from ${time(from)} to ${time(to)}`,
-    )
-    .replace(/\b(\d{4,}) µs/g, (_all, digits: string) => time(digits));
+/** Whether a value is only a part of what was written. Quoting that part already pinpoints the mistake. */
+function isPartOf(found: unknown, written: string): boolean {
+  return typeof found === 'string' && JSON.stringify(found) !== written && written.includes(found);
 }
 
 function isEmpty(node: unknown): boolean {

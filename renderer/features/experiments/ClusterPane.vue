@@ -12,7 +12,6 @@ import RealityChip from '#renderer/components/RealityChip.vue';
 import IconButton from '#renderer/components/IconButton.vue';
 import { plural, pluralOf } from '#util/plural.ts';
 import { slotWord } from '#view/model/words.ts';
-import { asSentences } from '#view/model/moment-text.ts';
 import { solidOf } from '#view/picture/value-palette.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 import { throttled } from '#renderer/lib/throttle.ts';
@@ -140,7 +139,7 @@ watch(
   (toasts) => {
     for (const { id, ...toast } of toasts) {
       scope.ui.dismiss(id);
-      if (toast.detail === asSentences(NEEDS_SINGLE_RUN)) suggestOpeningAlone();
+      if (toast.topic === NEEDS_SINGLE_RUN) suggestOpeningAlone();
       else ui.toast({ ...toast, title: `${title.value}: ${toast.title}` });
     }
   },

@@ -12,7 +12,8 @@ interface ClusterBridgeHost {
   onFrame(cluster: number, listener: (frame: Frame) => void): () => void;
 }
 
-export const NEEDS_SINGLE_RUN = 'open this cluster alone to do that: use the arrow button above its stage';
+/** The topic of a refusal that opening the cluster alone would overcome. */
+export const NEEDS_SINGLE_RUN = 'needs-single-run';
 
 export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterBridgeHost): SynodBridge {
   const answer = async (channel: string, argument: unknown): Promise<IpcResult<unknown>> => {
@@ -43,7 +44,11 @@ export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterB
       case 'copy':
         return main.request(channel, argument as WindowArgument<typeof channel>);
       default:
-        return { ok: false, error: NEEDS_SINGLE_RUN };
+        return {
+          ok: false,
+          error: 'open this cluster alone to do that: use the arrow button above its stage',
+          topic: NEEDS_SINGLE_RUN,
+        };
     }
   };
   return {

@@ -220,7 +220,7 @@ export const useComparison = defineStore('comparison', () => {
     if (!answer.ok) return;
     moves.value++;
     // An earlier toast's Redo button would now redo a different command.
-    for (const { id, action } of ui.toasts) if (action?.label === 'Redo') ui.dismiss(id);
+    ui.dismissTopic('undone');
     if (answer.value === null)
       ui.toast({ tone: 'hint', title: `There is nothing to ${what.toLowerCase()}.`, detail: '' });
     else
@@ -228,7 +228,7 @@ export const useComparison = defineStore('comparison', () => {
         tone: 'done',
         title: `${redo ? 'Redone' : 'Undone'}: ${editText(answer.value)}`,
         detail: '',
-        ...(!redo && { action: { label: 'Redo', perform: () => void undo(true) } }),
+        ...(!redo && { topic: 'undone', action: { label: 'Redo', perform: () => void undo(true) } }),
       });
   }
 

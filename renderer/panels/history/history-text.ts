@@ -1,4 +1,4 @@
-import { historyStateOf, NOTHING_ANSWERED, programVerdict } from '#cluster/checks/linearizability/answered.ts';
+import { historyStateOf, NOTHING_ANSWERED, programVerdictTitle } from '#cluster/checks/linearizability/answered.ts';
 import type { PartialOrder, LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { Bar } from '#view/history/layout.ts';
@@ -40,7 +40,7 @@ export function verdictStateOf(judged: VerdictAtMoment | null): LinearizabilityV
 /** Returns the verdict's title. For a program, it includes the share of answered operations. */
 export function verdictHeadline(judged: VerdictAtMoment): string {
   if (judged.checked === 0) return 'No requests yet';
-  return judged.isProgram ? programVerdict(judged).text.replace(/\.$/, '') : TITLES[historyStateOf(judged)];
+  return judged.isProgram ? programVerdictTitle(judged) : TITLES[historyStateOf(judged)];
 }
 
 export function scopeText({ checked, full }: VerdictAtMoment, model: string): string {

@@ -58,10 +58,9 @@ async function submit(): Promise<void> {
   const line = `${nameOf(node)} is asked to ${spelledOut(text.trim()) || suggestion.value}`;
   // The grammar is large, and the window needs it nowhere else.
   const { readTrace } = await import('#scenario/trace/read-step.ts');
-  const { steps, problems, warnings } = readTrace([line], run.session!.header);
+  const { steps, problems, warnings } = readTrace([line], { ...run.session!.header, isPartTyped: true });
   const [remark] = [...problems, ...warnings];
-  // The advice on how to write a whole line does not apply to this field.
-  problem.value = remark === undefined ? '' : asSentences(remark.message.replace(/\. Write "[^"]*"$/, ''));
+  problem.value = remark === undefined ? '' : asSentences(remark.message);
   if (steps[0] === undefined || !(await byHand.take(steps[0])) || typed.value !== text) return;
   typed.value = '';
   // The next key is usually a shortcut, which the field would take as text.

@@ -61,9 +61,15 @@ const next = computed(() => {
 
 const expectations = computed(() =>
   timeline.expectations.map((one) => {
-    const [, never, name, when] = /^(never )?(\w+) violated(.*)$/.exec(one.text) ?? [];
-    const rule = run.session?.proven.checks.find((check) => check.name === name)?.meaning;
-    return rule === undefined ? one : { ...one, text: `this rule ${never ? 'holds' : 'is broken'}${when}: ${rule}` };
+    const meaning = run.session?.proven.checks.find(({ name }) => name === one.rule?.check)?.meaning;
+    if (meaning === undefined) return one;
+    const { mustHold, within, after } = one.rule!;
+    const words = [
+      mustHold ? 'this rule holds' : 'this rule is broken',
+      within !== null && `${mustHold ? 'for' : 'within'} ${latencyText(within)}`,
+      after !== null && `after “${patternText(after.pattern, run.protocol, after.count)}”`,
+    ];
+    return { ...one, text: `${words.filter(Boolean).join(' ')}: ${meaning}` };
   }),
 );
 

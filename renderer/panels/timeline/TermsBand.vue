@@ -72,7 +72,7 @@ function paint(): void {
     context.fill();
     if (right - left < LABELLED_LENGTH_MIN) continue;
     context.fillStyle = colour('--on-node');
-    const name = [span.text, span.text.replace(/ .* /, ' '), nameOf(span.node)].find(
+    const name = [span.text, span.shortText ?? span.text, nameOf(span.node)].find(
       (text) => context.measureText(text).width <= right - left - 6,
     );
     if (name !== undefined) context.fillText(name, left + 4, top + LANE / 2);

@@ -14,6 +14,8 @@ export interface TermSpan {
   readonly node: NodeId;
   readonly rank?: Rank;
   readonly text: string;
+  /** For a short bar, the label without the rank's word: `n2 3` for `n2 term 3`. */
+  readonly shortText?: string;
   /** The tooltip's text, such as `n2 led in ballot 7.2`. */
   readonly summary: string;
   /** The number of the term's first event. */
@@ -53,6 +55,7 @@ export class TermMemory {
         node,
         rank: own,
         text: `${nameOf(node)} ${rank.name ?? rank.text}`,
+        ...(rank.name !== undefined && { shortText: `${nameOf(node)} ${own.round}` }),
         summary: `${nameOf(node)} led ${inRank(face, own)}`,
         seq,
         from,

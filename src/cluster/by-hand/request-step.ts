@@ -16,8 +16,13 @@ export function whyBadRequest(rules: RequestRules, step: RequestStep): string | 
     return null;
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    return error.message.replace(/^operation\.(\w+):?/, 'the $1').replace(/^operation:? /, '');
+    return operationProblem(error);
   }
+}
+
+/** Names a part of the operation as a step's writer knows it: `the key must be…`. */
+export function operationProblem({ keys: [, part], problem }: ProtocolError): string {
+  return part === undefined ? problem : `the ${part} ${problem}`;
 }
 
 export function planRequest(rules: RequestRules, view: HandView, step: RequestStep): StepPlan {

@@ -1,10 +1,13 @@
 import * as z from 'zod';
 import { listText } from '#protocols/kit/face/listing.ts';
+import { mismatchText, type Mismatch } from '#util/field-error.ts';
 import { validNamesText } from '#util/listed.ts';
 
 interface SchemaProblem {
   readonly path: readonly PropertyKey[];
   readonly message: string;
+  /** What `message` says, if it says that the value is not what the field takes. */
+  readonly mismatch: Mismatch | undefined;
   /** The position to report: like `path`, but including the key of an unknown field. */
   readonly at: readonly PropertyKey[];
 }
@@ -30,11 +33,12 @@ interface JsonSchemaNode {
 
 export function schemaProblems(schema: z.ZodType, given: unknown, error: z.ZodError): SchemaProblem[] {
   const shape = jsonSchemaOf(schema);
-  return error.issues.map(innermost).map((issue) => ({
-    path: issue.path,
-    message: sentenceOf(shape, given, issue),
-    at: issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path,
-  }));
+  return error.issues.map(innermost).map((issue) => {
+    const problem = problemOf(shape, given, issue);
+    const [message, mismatch] = typeof problem === 'string' ? [problem] : [mismatchText(problem), problem];
+    const at = issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
+    return { path: issue.path, message, mismatch, at };
+  });
 }
 
 /** If a value has the type of just one option of a union, the problem lies inside that option. */
@@ -68,8 +72,8 @@ export function problemText(problem: Pick<SchemaProblem, 'path' | 'message'>, fa
   return field === '' ? problem.message : `${field}: ${problem.message}`;
 }
 
-function sentenceOf(shape: JsonSchemaNode, given: unknown, issue: z.core.$ZodIssue): string {
-  if (issue.code === 'custom') return issue.message;
+function problemOf(shape: JsonSchemaNode, given: unknown, issue: z.core.$ZodIssue): string | Mismatch {
+  if (issue.code === 'custom') return (issue.params?.mismatch as Mismatch | undefined) ?? issue.message;
   const found = valueAt(given, issue.path);
   const shapes = schemasAt([shape], given, issue.path);
   if (issue.code === 'unrecognized_keys') {
@@ -77,7 +81,8 @@ function sentenceOf(shape: JsonSchemaNode, given: unknown, issue: z.core.$ZodIss
     const names = namesText(issue.keys);
     return `there is no field ${names} here; there are ${validNamesText(known, String(issue.keys[0]))}`;
   }
-  if (issue.code === 'invalid_type' && issue.expected === 'undefined') return `must be left out, not ${shown(found)}`;
+  if (issue.code === 'invalid_type' && issue.expected === 'undefined')
+    return { expected: 'left out', found, shown: shown(found) };
   const words = [...new Set(shapes.flatMap((option) => option.const ?? []))].map(String);
   const expectations =
     words.length > 1
@@ -85,7 +90,14 @@ function sentenceOf(shape: JsonSchemaNode, given: unknown, issue: z.core.$ZodIss
       : shapes.map(expectation);
   const expected = [...new Set(expectations.filter((text) => text !== ''))].join(', or ');
   if (expected === '') return found === undefined ? 'is missing' : issue.message;
-  return found === undefined ? `is missing: must be ${expected}` : `must be ${expected}, not ${shown(found)}`;
+  if (found === undefined) return `is missing: must be ${expected}`;
+  return { expected, found, shown: shown(found), takes: kindOf(shapes[0]!) };
+}
+
+function kindOf(shape: JsonSchemaNode): Mismatch['takes'] {
+  if (shape.type === 'array') return 'list';
+  const first = shape.anyOf?.[0] ?? shape;
+  return first.type === 'string' && first.const === undefined && first.enum === undefined ? 'text' : undefined;
 }
 
 function namesText(keys: readonly string[]): string {

@@ -95,7 +95,7 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
     case 'mend':
       return `${usesReleasedWording() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
     case 'fault':
-      return `${nameOf(event.node)} ${nodeFaultNamed(event.fault)?.describe(event.settings) ?? `has the fault ${event.fault}`}`;
+      return `${nameOf(event.node)} ${faultClause(event)}`;
     case 'hold':
       return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
     case 'byHand':
@@ -109,6 +109,11 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
     case 'tcpEnded':
       return 'the network no longer uses TCP';
   }
+}
+
+/** What follows the name of a node with a fault: `has a full disk`. */
+export function faultClause({ fault, settings }: EventOf<'fault'>): string {
+  return nodeFaultNamed(fault)?.describe(settings) ?? `has the fault ${fault}`;
 }
 
 /** The sentence without its details, for a mark on the timeline: `n2 restarted`. */

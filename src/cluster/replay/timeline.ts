@@ -2,6 +2,7 @@ import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import type { PackedEvents } from '../events/event-log.ts';
 import type { Period } from '../results/period.ts';
 import type { World } from '../world/world.ts';
+import type { Pattern } from '../script/patterns.ts';
 
 /** The kinds of timeline marks. "Next interesting event" jumps between them. */
 const markKinds = [
@@ -77,6 +78,13 @@ export interface DatedExpectation extends ExpectationState {
   readonly since: number;
   /** The number of events by then, if that was By hand. */
   readonly seq?: number;
+  /** Set if it only asks that one check holds, or fails. `within` is in µs. */
+  readonly rule?: {
+    readonly check: string;
+    readonly mustHold: boolean;
+    readonly within: number | null;
+    readonly after: { readonly pattern: Pattern; readonly count: number } | null;
+  };
 }
 
 export interface TimelineUpdate {

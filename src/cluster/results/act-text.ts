@@ -6,7 +6,7 @@ import { nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
-import { CUT, HEALED, PARTITION, type Change } from './changes.ts';
+import { HEALED, PARTITION, type Change } from './changes.ts';
 import type { Island } from './period.ts';
 import type { StateAtAct } from './records.ts';
 
@@ -28,9 +28,8 @@ export function actText(
 ): string {
   const servers = islands.flatMap(({ nodes }) => nodes);
   if (changes.length === 0) return startText(servers);
-  const isCutOrMend = ({ text }: Change): boolean => text === CUT || text === HEALED;
   const isPartition = changes.some(({ key }) => key === PARTITION);
-  const isRewired = isPartition || changes.some(isCutOrMend);
+  const isRewired = isPartition || changes.some(({ isCutOrMend }) => isCutOrMend);
   const isSplitByCuts = isRewired && islands.length > before.islands.length && !isPartition;
   const isWhole = isRewired && topology.groups.length === 1 && topology.cuts.size === 0;
   const bridges = isRewired && !sameJson(bridgesOf(topology), bridgesOf(before.topology)) ? bridgesOf(topology) : [];
@@ -45,12 +44,12 @@ export function actText(
     (isPartition && !connected(topology.groups, link!.from, link!.to));
   const alike = new Map<string, Change[]>();
   for (const change of changes) {
-    if (change.key === PARTITION || (isCutOrMend(change) && isImplied(change))) continue;
+    if (change.key === PARTITION || (change.isCutOrMend && isImplied(change))) continue;
     const key = `${change.link !== undefined} ${change.text}`;
     alike.set(key, [...(alike.get(key) ?? []), change]);
   }
   for (const group of alike.values()) {
-    const { text, node, link, isSingular } = group[0]!;
+    const { text, node, link, isSingular, isCutOrMend } = group[0]!;
     const links =
       link &&
       linksText(
@@ -58,9 +57,7 @@ export function actText(
         servers,
       );
     if (links !== undefined)
-      parts.push(
-        isCutOrMend(group[0]!) ? `${text} ${links}` : (wording?.links(group, servers) ?? `${text} on ${links}`),
-      );
+      parts.push(isCutOrMend ? `${text} ${links}` : (wording?.links(group, servers) ?? `${text} on ${links}`));
     else if (isSingular && group.length > 1)
       parts.push(`${nameOf(node!)} ${text} (also ${nodeList(group.slice(1).map((change) => change.node!))})`);
     else parts.push(node === undefined ? text : `${nodeList(group.map((change) => change.node!))} ${text}`);

@@ -1,6 +1,6 @@
 /** Finds what the user or a scenario does to the cluster. One act consists of one or more changes. */
 import type { RunEvent } from '../events/events.ts';
-import { diskText, faultSentence } from '../events/fault-text.ts';
+import { diskText, faultClause, faultSentence } from '../events/fault-text.ts';
 import { settingChanges, type Settings, type SettingsEvent } from './setting-changes.ts';
 import type { World } from '../world/world.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
@@ -16,10 +16,14 @@ export interface Change {
   readonly kind: ActKind;
   /** With `node` or `link`, the words for what happened to it, so that several can share them. */
   readonly text: string;
+  /** The same in today's wording, for the period's title. `text` keeps the released one. */
+  readonly title?: string;
   readonly node?: NodeId;
   /** Whether the verb of `text` fits one node only. */
   readonly isSingular?: boolean;
   readonly link?: Direction;
+  /** Whether `link` was cut or mended, rather than given other settings. */
+  readonly isCutOrMend?: true;
   /** Only where more than two states are possible. */
   readonly before?: unknown;
   readonly after?: unknown;
@@ -29,7 +33,6 @@ export interface Change {
 }
 
 export const PARTITION = 'partition';
-export const CUT = 'cut';
 export const HEALED = 'healed';
 
 /** What an event has to be compared with. Immutable. */
@@ -71,8 +74,14 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     }
     case 'cut':
     case 'mend': {
-      const [kind, text] = event.type === 'cut' ? (['fault', CUT] as const) : (['repair', HEALED] as const);
-      return event.links.map((link) => ({ key: `cut ${directionKey(link.from, link.to)}`, kind, text, link }));
+      const [kind, text] = event.type === 'cut' ? (['fault', 'cut'] as const) : (['repair', HEALED] as const);
+      return event.links.map((link) => ({
+        key: `cut ${directionKey(link.from, link.to)}`,
+        kind,
+        text,
+        link,
+        isCutOrMend: true,
+      }));
     }
     case 'network':
     case 'link':
@@ -100,7 +109,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     case 'fault': {
       const fault = nodeFaultNamed(event.fault);
       const kind = fault?.active(event.settings) === false ? 'repair' : 'fault';
-      const text = withDurations(faultSentence(event).slice(`${nameOf(event.node)} `.length));
+      const text = withDurations(faultClause(event));
       return [
         {
           key: `${event.fault} ${event.node}`,
@@ -140,7 +149,7 @@ export function undoes(later: Change, earlier: Change): boolean {
 function ofSettings(old: Settings, event: SettingsEvent): Change[] {
   const link = event.type === 'link' && { link: { from: event.from, to: event.to } };
   const where = event.type === 'link' ? directionKey(event.from, event.to) : event.type;
-  return settingChanges(old, event).map(({ name, ...change }) => ({
+  return settingChanges(old, event).map(({ name, clause: _, ...change }) => ({
     key: `${where} ${name}`,
     kind: 'setting',
     isGradual: true,

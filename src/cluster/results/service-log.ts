@@ -202,7 +202,9 @@ export class ServiceLog {
   private followActs(event: RunEvent, world: World): void {
     const nodes = struckBy(event);
     if (nodes !== null) this.record({ type: 'fault', nodes });
-    const changes = withNames(world.names, () => withReleasedWording(() => changesOf(this.conditions, event, world)));
+    const find = (): Change[] => withNames(world.names, () => changesOf(this.conditions, event, world));
+    const today = find();
+    const changes = withReleasedWording(find).map((one, i) => ({ ...one, title: today[i]!.text }));
     this.conditions = conditionsIn(world, this.conditions, event);
     if (changes.length > 0) this.recordAct(changes, world, event.type === 'crash' ? event.node : null);
   }

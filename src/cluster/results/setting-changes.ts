@@ -23,6 +23,8 @@ export interface SettingChange {
   readonly name: string;
   /** The setting with its new value: `loss 40 %`. */
   readonly text: string;
+  /** For a setting of the protocol, the same without a colon, to stand in a list: `heartbeat 2 s`. */
+  readonly clause?: string;
   readonly before: unknown;
   readonly after: unknown;
   /** Whether it is a timer of the protocol that has become longer. */
@@ -96,12 +98,12 @@ function configChanges(declarations: Declarations, old: Values, now: Values, pat
     if (sameJson(before, after)) return [];
     if (declaration.type === 'nested')
       return configChanges(declaration.table.declarations, before as Values, after as Values, `${name}.`);
-    const text =
-      declaration.type === 'custom'
-        ? `new ${name}`
-        : `${lower(declaration.actName ?? declaration.label ?? name.replace('.', ' '))}: ${valueText(declaration, after)}`;
+    if (declaration.type === 'custom') return { name, text: `new ${name}`, before, after };
+    const label = lower(declaration.actName ?? declaration.label ?? name.replace('.', ' '));
+    const value = valueText(declaration, after);
+    const texts = { text: `${label}: ${value}`, clause: `${label} ${value}` };
     const isTimer = path === '' && 'unit' in declaration && declaration.unit === 'µs';
-    return { name, text, before, after, ...(isTimer && Number(after) > Number(before) && { isLongerTimer: true }) };
+    return { name, ...texts, before, after, ...(isTimer && Number(after) > Number(before) && { isLongerTimer: true }) };
   });
 }
 

@@ -11,9 +11,11 @@ import type { StateAtAct } from './records.ts';
 export function titleText(changes: readonly Change[], before: StateAtAct, after: StateAtAct): string {
   // Fitting the timers changes up to six at once. Changes with equal texts are told as one.
   const hasMany = changes.filter(({ isLongerTimer }) => isLongerTimer).length > 1;
-  const told = changes.map((one) => (hasMany && one.isLongerTimer ? { ...one, text: 'timers lengthened' } : one));
-  // A change has the released wording, for `act`.
-  return actText(told, before, after, { split: movesText, links: slowText }).replaceAll(' 0 µs', ' 0 s');
+  const told = changes.map((one) => ({
+    ...one,
+    text: hasMany && one.isLongerTimer ? 'timers lengthened' : (one.title ?? one.text),
+  }));
+  return actText(told, before, after, { split: movesText, links: slowText });
 }
 
 /** Returns `null` if nobody has changed islands. */

@@ -62,6 +62,9 @@ const otherBranchSchema = z.strictObject({
 
 type ForkedBranch = Pick<SessionBranch, 'id' | 'run' | 'forkedAt'>;
 
+/** Files store it, and a journal with another name counts as the user's work. */
+export const FIRST_BRANCH = 'Branch 1';
+
 /** The name of a branch whose acts are not known: `Branch 1`, or `Branch 2 at 0:12.4`. */
 export function numberedName(branch: ForkedBranch): string {
   return `Branch ${branch.id}${branch.forkedAt === null ? '' : ` at ${forkText(branch)}`}`;
@@ -78,7 +81,7 @@ export function singleBranchTree(run: Run, end: RunPlace, digest: string | null,
     branches: [
       {
         id: 1,
-        name: 'Branch 1',
+        name: FIRST_BRANCH,
         parent: null,
         forkedAt: null,
         chosen: 0,

@@ -14,6 +14,11 @@ export interface FileProblem {
   readonly message: string;
 }
 
+/** A warning about a file. `text` has the file's name, the line and the field before the message. */
+export interface PlacedRemark extends FileProblem {
+  readonly text: string;
+}
+
 /** The message is ready to display: one line per problem, with its line number and field. */
 export class RunFileError extends Refusal {
   readonly problems: readonly FileProblem[];

@@ -23,6 +23,10 @@ import { RunRecorder } from './run-recorder.ts';
 import { readScenario, textOf } from './source.ts';
 import type { Cluster, ClusterOptions, Command, RunResult, Source } from './types.ts';
 import { faultsCausedBy, remarksBeside } from '#scenario/idle-faults.ts';
+import { fileProblemText } from '#cluster/run-file/error.ts';
+
+/** The start of the path of a field in a scenario's only command. */
+const COMMAND_FIELD = /^commands\[0\]\.?/;
 
 const OPTIONS = ['seed', 'loss', 'latency', 'transport', 'only', 'strict', 'onEvent'];
 
@@ -198,17 +202,22 @@ class SteppedCluster implements Cluster {
     const timing = ['at', 'when', 'after', 'then', 'plus'].find((key) => key in given);
     if (timing !== undefined) throw new Refusal(`a command runs at once: leave out ${timing}, and advance first`);
     const text = textOf({ ...this.#fields, commands: [{ ...given, at: 0 }] }, 'the command');
+    const name = `command at ${timeText(this.now)}`;
     try {
       const read = parseScenario(text, 'command');
       const earlier = read.idleFaults ? this.#cluster.scheduler.journal.map(({ command }) => command) : [];
       const remarks = remarksBeside(read, faultsCausedBy(earlier));
-      const own = remarks.flatMap((remark) => /^command, line 1: commands\[0\]\.(.*)$/s.exec(remark)?.[1] ?? []);
+      const own = (read.fieldRemarks ?? []).filter(
+        (one) => remarks.includes(one.text) && COMMAND_FIELD.test(one.field),
+      );
       return {
         commands: read.commands.map(({ command }) => command),
-        remarks: own.map((remark) => `command at ${timeText(this.now)}: ${remark}`),
+        remarks: own.map(({ field, message }) =>
+          fileProblemText(name, { line: null, field: field.replace(COMMAND_FIELD, ''), message }),
+        ),
       };
     } catch (error) {
-      throw withoutLines(error, `command at ${timeText(this.now)}`, /^commands\[0\]\.?/);
+      throw withoutLines(error, name, COMMAND_FIELD);
     }
   }
 }

@@ -12,6 +12,7 @@ import { refuseValue } from './options.ts';
 import { withoutLines } from './refusals.ts';
 import type { Source } from './types.ts';
 import { remarksBeside } from '#scenario/idle-faults.ts';
+import { fileProblemText, type PlacedRemark } from '#cluster/run-file/error.ts';
 
 /** Returns the file or story that a source names; null if the source is the content itself. */
 export function pathOf(source: Source): string | null {
@@ -52,10 +53,19 @@ export async function readScenario(
     if (read.lesson !== undefined)
       throw new Refusal(`${name} is a lesson, whose steps make their own runs: use synod run`);
     const remarks = remarksBeside(read, loss === null ? [] : ['loss']);
-    const all = [...remarks, ...otherPartWarnings(read, text, name, features.challengeWarnings)];
-    const placed = (remark: string): string => (isObject ? remark.replace(', line 1:', ':') : remark);
-    const expect = read.expect.map((one) => (one.forewarning ? { ...one, forewarning: placed(one.forewarning) } : one));
-    return { ...read, remarks: all.map(placed), expect, text, ...(seed !== null && { seed }) };
+    const others = otherPartWarnings(read, isObject ? null : text, name, features.challengeWarnings);
+    const whole = { ...read, text, ...(seed !== null && { seed }) };
+    if (!isObject) return { ...whole, remarks: [...remarks, ...others] };
+    // The caller has never seen the lines of an object.
+    const unplaced = (one: PlacedRemark): PlacedRemark => ({
+      ...one,
+      text: fileProblemText(name, { ...one, line: null }),
+    });
+    const own = (read.fieldRemarks ?? []).filter((one) => remarks.includes(one.text)).map((one) => unplaced(one).text);
+    const expect = read.expect.map((one) =>
+      one.forewarning ? { ...one, forewarning: unplaced(one.forewarning) } : one,
+    );
+    return { ...whole, remarks: [...own, ...others], expect };
   } catch (error) {
     throw isObject ? withoutLines(error, name) : error;
   }

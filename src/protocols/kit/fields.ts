@@ -1,4 +1,5 @@
 /** Input validation. Each function returns the checked value, or throws an error that names the field. */
+import type { Mismatch } from '#util/field-error.ts';
 import { validNamesText } from '#util/listed.ts';
 import { ProtocolError } from './protocol-error.ts';
 
@@ -7,7 +8,7 @@ type Fields = { readonly [key: string]: unknown };
 /** Checks that the input is an object with only the `known` fields (`null` allows any). @throws ProtocolError */
 export function objectField(field: string, given: unknown, known: readonly string[] | null): Fields {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-    throw new ProtocolError(field, `must be an object, not ${show(given)}`);
+    throw new ProtocolError(field, mismatch('an object', given));
   }
   for (const key of Object.keys(given)) {
     if (known && !known.includes(key))
@@ -17,14 +18,15 @@ export function objectField(field: string, given: unknown, known: readonly strin
 }
 
 export function flagField(field: string, given: unknown): boolean {
-  if (typeof given !== 'boolean') throw new ProtocolError(field, `must be true or false, not ${show(given)}`);
+  if (typeof given !== 'boolean') throw new ProtocolError(field, mismatch('true or false', given));
   return given;
 }
 
 /** Checks that the input is an integer from `min` to `max`. `unit` appears in the error. @throws ProtocolError */
 export function integerField(field: string, given: unknown, min: number, max: number, unit: string): number {
   if (typeof given !== 'number' || !Number.isInteger(given) || given < min || given > max) {
-    throw new ProtocolError(field, `must be a whole number from ${min} to ${max}${unit}, not ${show(given)}`);
+    const range = unit === ' µs' ? { rangeUs: [min, max] as const } : {};
+    throw new ProtocolError(field, mismatch(`a whole number from ${min} to ${max}${unit}`, given, range));
   }
   return given;
 }
@@ -32,7 +34,7 @@ export function integerField(field: string, given: unknown, min: number, max: nu
 /** Checks that the input is a number from `min` to `max`. @throws ProtocolError */
 export function numberField(field: string, given: unknown, min: number, max: number): number {
   if (typeof given !== 'number' || !(given >= min && given <= max)) {
-    throw new ProtocolError(field, `must be a number from ${min} to ${max}, not ${show(given)}`);
+    throw new ProtocolError(field, mismatch(`a number from ${min} to ${max}`, given));
   }
   return given;
 }
@@ -42,16 +44,20 @@ export function oneOfField<T extends string>(field: string, given: unknown, valu
   if (found !== undefined) return found;
   const last = values.length - 1;
   const names = values.map((one) => JSON.stringify(one));
-  throw new ProtocolError(field, `must be ${names.slice(0, last).join(', ')} or ${names[last]}, not ${show(given)}`);
+  throw new ProtocolError(field, mismatch(`${names.slice(0, last).join(', ')} or ${names[last]}`, given));
 }
 
 /** Checks that the input is a list of 1 to `max` items. @throws ProtocolError */
 export function listField(field: string, given: unknown, max: number): readonly unknown[] {
-  if (!Array.isArray(given)) throw new ProtocolError(field, `must be a list, not ${show(given)}`);
+  if (!Array.isArray(given)) throw new ProtocolError(field, mismatch('a list', given, { takes: 'list' }));
   if (given.length < 1 || given.length > max) {
     throw new ProtocolError(field, `must have 1 to ${max} items, not ${given.length}`);
   }
   return given;
+}
+
+export function mismatch(expected: string, found: unknown, more?: Pick<Mismatch, 'takes' | 'rangeUs'>): Mismatch {
+  return { expected, found, shown: show(found), ...more };
 }
 
 export function show(given: unknown): string {

@@ -7,6 +7,7 @@ import { nodeList } from './face/listing.ts';
 import { actorNamed, idOf, nameOf, ProtocolError, type Json, type NodeId, type Saved } from './protocol.ts';
 import type { Reachability } from './reachability.ts';
 import type { Rank } from './votes/rank.ts';
+import type { Mismatch } from '#util/field-error.ts';
 
 export type GivenServer = { readonly [field: string]: Json };
 
@@ -92,9 +93,14 @@ export function pathOf(node: NodeId, field: string): string {
   return `given.${idOf(node)}.${field}`;
 }
 
-export function mustBe(path: string, wanted: string, found: unknown): ProtocolError {
+export function mustBe(path: string, wanted: string, found: unknown, takes?: Mismatch['takes']): ProtocolError {
   const text = JSON.stringify(found) ?? 'nothing';
-  return new ProtocolError(path, `must be ${wanted}, not ${text.length > 40 ? `${text.slice(0, 40)}…` : text}`);
+  return new ProtocolError(path, {
+    expected: wanted,
+    found,
+    takes,
+    shown: text.length > 40 ? `${text.slice(0, 40)}…` : text,
+  });
 }
 
 /** Names the commands of a given state, from 0 on: A, B, … Z, AA, AB, … */

@@ -1,14 +1,14 @@
 import { ENGINE_REWORDED } from './engine.ts';
-import { FieldError } from '#util/field-error.ts';
+import { FieldError, type FieldProblem } from '#util/field-error.ts';
 
 /** Invalid input to a protocol. */
 export class ProtocolError extends FieldError {
   /** The error's text in simulator versions up to 3, kept so that old runs replay exactly. */
   readonly ofEngine3: string;
-  constructor(field: string, message: string, ofEngine3 = message) {
-    super(field, message);
+  constructor(field: string, problem: FieldProblem, ofEngine3?: string) {
+    super(field, problem);
     this.name = 'ProtocolError';
-    this.ofEngine3 = `${field}: ${ofEngine3}`;
+    this.ofEngine3 = `${field}: ${ofEngine3 ?? this.problem}`;
   }
 }
 

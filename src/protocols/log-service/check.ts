@@ -1,4 +1,4 @@
-import { flagField, objectField, show } from '../kit/fields.ts';
+import { flagField, mismatch, objectField, show } from '../kit/fields.ts';
 import { ProtocolError } from '../kit/protocol.ts';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, operationTypes } from './operation.ts';
 import type { Operation, OperationResult } from './operation.ts';
@@ -79,7 +79,7 @@ export function checkOperation(
       };
     }
     default:
-      throw new ProtocolError(`${field}.type`, `must be one of ${operationTypes.join(', ')}, not ${show(type)}`);
+      throw new ProtocolError(`${field}.type`, mismatch(`one of ${operationTypes.join(', ')}`, type));
   }
 }
 
@@ -115,13 +115,13 @@ export function checkResult(
       return { type, why: checkText(`${field}.why`, why, 1000) };
     }
     default:
-      throw new ProtocolError(`${field}.type`, `must be a kind of result, not ${show(type)}`);
+      throw new ProtocolError(`${field}.type`, mismatch('a kind of result', type));
   }
 }
 
 function checkId(field: string, given: unknown): number {
   if (Number.isSafeInteger(given) && (given as number) >= 1) return given as number;
-  throw new ProtocolError(`${field}.transaction`, `must be the number of a transaction, from 1, not ${show(given)}`);
+  throw new ProtocolError(`${field}.transaction`, mismatch('the number of a transaction, from 1', given));
 }
 
 function checkKey(field: string, given: unknown): string {
@@ -132,7 +132,7 @@ function checkKey(field: string, given: unknown): string {
 
 /** Checks that the input is text of `least` to `most` characters. @throws ProtocolError */
 export function checkText(field: string, given: unknown, most: number, least = 1): string {
-  if (typeof given !== 'string') throw new ProtocolError(field, `must be text, not ${show(given)}`);
+  if (typeof given !== 'string') throw new ProtocolError(field, mismatch('text', given, { takes: 'text' }));
   if (given.length < least || given.length > most) {
     throw new ProtocolError(field, `must have ${least} to ${most} characters, not ${given.length}`);
   }

@@ -1,4 +1,4 @@
-import { integerField, objectField, oneOfField, show } from '../kit/fields.ts';
+import { integerField, mismatch, objectField, oneOfField } from '../kit/fields.ts';
 import { actorNamed, nameOf, NODES_MAX, ProtocolError, type NodeId } from '../kit/protocol.ts';
 import { describePrompt, type Prompt } from './hand/standing.ts';
 import { checkOperation, operationRulesOf } from './database/database.ts';
@@ -47,13 +47,13 @@ export function checkLogRequest<Config>(
       return { type, config: config(objectField('request', given, ['type', 'config']).config) };
   }
   const names = ['operate', 'change-members', 'campaign', ...others].map((name) => JSON.stringify(name)).join(', ');
-  throw new ProtocolError('request.type', `must be ${names} or "configure", not ${show(type)}`);
+  throw new ProtocolError('request.type', mismatch(`${names} or "configure"`, type));
 }
 
 function nodeList(field: string, given: unknown): readonly NodeId[] {
   if (given === undefined) return [];
   if (!Array.isArray(given) || given.length > NODES_MAX) {
-    throw new ProtocolError(field, `must be a list of at most ${NODES_MAX} servers, not ${show(given)}`);
+    throw new ProtocolError(field, mismatch(`a list of at most ${NODES_MAX} servers`, given, { takes: 'list' }));
   }
   const nodes = given.map((item: unknown, i) => serverField(`${field}.${i}`, item));
   return [...new Set(nodes)].sort((a, b) => a - b);

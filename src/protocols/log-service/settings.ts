@@ -50,7 +50,10 @@ export const snapshotKeep = { ...LOG_POSITIONS, default: 50, label: 'Keep in the
 
 export function checkElectionTimeouts(config: { readonly electionMin: number; readonly electionMax: number }): void {
   if (config.electionMax < config.electionMin)
-    throw new ProtocolError('config.electionMax', `must not be below electionMin (${config.electionMin} µs)`);
+    throw new ProtocolError(
+      'config.electionMax',
+      (time) => `must not be below electionMin (${time(config.electionMin)})`,
+    );
 }
 
 /**

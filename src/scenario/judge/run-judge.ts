@@ -62,7 +62,7 @@ export class RunJudge {
     const history = this.history.verdict();
     // A program's history decides its outcome, and so needs a warning only where an expected violation would hide it.
     const isInOutcome = this.#isProgram && !(this.expectsViolation && history.verdict === 'violation');
-    const isTold = isInOutcome || expectations.some(({ why, warning = why }) => warning.includes(history.why));
+    const isTold = isInOutcome || this.expectations.tellsHistory(history.verdict);
     const excusesHistory = this.#hasClients && this.#expectedDamage.covers(this.history);
     const unexplained = history.verdict === 'violation' && !excusesHistory && !isTold ? [NOT_LINEARIZABLE] : [];
     const doubts = [
@@ -73,7 +73,7 @@ export class RunJudge {
     const placed = expectations.flatMap((one, index) => {
       if (one.warning === undefined) return [];
       const { forewarning } = this.#list[index]!;
-      return forewarning?.endsWith(one.warning) ? forewarning : warningsOf(one);
+      return forewarning?.message === one.warning ? forewarning.text : warningsOf(one);
     });
     const unjudged = [
       ...expectations.flatMap((one) => (one.warning === undefined ? warningsOf(one) : [])),

@@ -31,7 +31,10 @@ import type { Period } from '#cluster/results/period.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
 
 /** The result of a request. A failed request has changed nothing. */
-export type IpcResult<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+/** `topic` goes to the toast that shows the error. */
+export type IpcResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: string; readonly topic?: string };
 
 /** The error of a request that the user cancelled. */
 export const CANCELLED = 'cancelled';

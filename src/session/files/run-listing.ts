@@ -5,6 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
+import { FIRST_BRANCH } from '#cluster/run-file/branches.ts';
 
 export const RECENT_MAX = 50;
 
@@ -27,7 +28,7 @@ export function isTouched({ branches, extras }: JournalSession): boolean {
   // A journal does not say who wrote a note, so those of a scenario count too.
   if (extras?.notes?.length) return true;
   const [first, ...more] = branches;
-  if (first === undefined || more.length > 0 || first.name !== 'Branch 1' || first.written?.draft) return true;
+  if (first === undefined || more.length > 0 || first.name !== FIRST_BRANCH || first.written?.draft) return true;
   return first.run.journal.some(({ scripted, command }) => scripted === undefined && command.type !== 'died');
 }
 

@@ -4,7 +4,7 @@
  */
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
-import { numberedName, type SessionBranch } from '#cluster/run-file/branches.ts';
+import { FIRST_BRANCH, numberedName, type SessionBranch } from '#cluster/run-file/branches.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Branch } from '#cluster/replay/timeline.ts';
 import { runUpTo, stepAtEnd } from '#cluster/world/place.ts';
@@ -40,7 +40,7 @@ export class Branches {
   }
 
   static of(run: Run, end: RunPlace): Branches {
-    const first = { id: 1, name: 'Branch 1', parent: null, forkedAt: null, run, end, digest: null, chosen: 0 };
+    const first = { id: 1, name: FIRST_BRANCH, parent: null, forkedAt: null, run, end, digest: null, chosen: 0 };
     return new Branches([first], first.id);
   }
 

@@ -63,6 +63,5 @@ export function numberedSentence(
   row: LogRow,
 ): string {
   const { type, seq } = row.event;
-  const text = sentence(protocol, row);
-  return type === 'handStep' || type === 'handRefused' ? text.replace('step', `step ${stepAt(record, seq + 1)}`) : text;
+  return sentence(protocol, row, type === 'handStep' || type === 'handRefused' ? stepAt(record, seq + 1) : null);
 }

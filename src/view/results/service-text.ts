@@ -12,7 +12,18 @@ import {
   type ServiceSpan,
 } from '#cluster/results/summary.ts';
 
+const LABELS = {
+  operations: 'Operations',
+  aborts: 'Aborts',
+  firstAnswer: 'First answer',
+  latency: 'Latency',
+  outage: 'Longest outage',
+  failover: 'Longest failover',
+  members: 'Members',
+};
+
 interface ServiceFact {
+  readonly kind: keyof typeof LABELS;
   readonly label: string;
   readonly text: string;
 }
@@ -23,18 +34,19 @@ export function serviceFacts(service: Service, aborts: number, moment = clockTex
   const late = timedOut === 0 ? '' : ` (${timedOut} after the client's timeout)`;
   const failed = unfinished - waiting + aborted;
   const facts = {
-    Operations:
+    operations:
       answered + waiting + failed === 0
         ? null
         : `${answered} answered${late}, ${waiting} waiting${failed === 0 ? '' : `, ${failed} failed`}`,
-    Aborts: aborts === 0 ? null : plural(aborts, 'transaction'),
-    'First answer': firstAnswer === null ? null : `at ${moment(firstAnswer)}`,
-    Latency: latency && latencySummary(service),
-    'Longest outage': outage && spanText(outage, moment),
-    'Longest failover': failover && spanText(failover, moment),
-    Members: service.memberChanges ? memberChangesText(service.memberChanges, true) : null,
+    aborts: aborts === 0 ? null : plural(aborts, 'transaction'),
+    firstAnswer: firstAnswer === null ? null : `at ${moment(firstAnswer)}`,
+    latency: latency && latencySummary(service),
+    outage: outage && spanText(outage, moment),
+    failover: failover && spanText(failover, moment),
+    members: service.memberChanges ? memberChangesText(service.memberChanges, true) : null,
   };
-  return Object.entries(facts).flatMap(([label, text]) => (text === null ? [] : [{ label, text }]));
+  const kinds = Object.keys(LABELS) as ServiceFact['kind'][];
+  return kinds.flatMap((kind) => (facts[kind] === null ? [] : { kind, label: LABELS[kind], text: facts[kind] }));
 }
 
 function latencySummary(service: Service): string {

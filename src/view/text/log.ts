@@ -147,8 +147,8 @@ export function isResumption({ byHand }: AnyProtocol, { body }: Extract<RunEvent
   return byHand?.resume !== undefined && body === JSON.stringify(byHand.resume);
 }
 
-export function sentence(protocol: AnyProtocol, row: LogRow): string {
-  return oneLine(sentenceOf(protocol, row));
+export function sentence(protocol: AnyProtocol, row: LogRow, stepNumber: number | null = null): string {
+  return oneLine(sentenceOf(protocol, row, stepNumber));
 }
 
 /** The sentence for programs that read JSON or an export: they match events by its released wording. */
@@ -156,7 +156,9 @@ export function recordedSentence(protocol: AnyProtocol, row: LogRow): string {
   return withReleasedWording(() => sentence(protocol, row));
 }
 
-function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
+const stepName = (number: number | null): string => (number === null ? 'step' : `step ${number}`);
+
+function sentenceOf(protocol: AnyProtocol, row: LogRow, stepNumber: number | null): string {
   const event = row.event;
   const face = faceOf(protocol);
   const { rank, words } = face;
@@ -251,9 +253,9 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow): string {
     case 'retimed':
       return `${event.due === event.at ? 'delivered by hand' : `now due in ${latencyText(event.due - event.at)}`}: ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'handStep':
-      return `step: ${stepText(event.step, undefined, protocol)}`;
+      return `${stepName(stepNumber)}: ${stepText(event.step, undefined, protocol)}`;
     case 'handRefused':
-      return `impossible step “${stepText(event.step, undefined, protocol)}”: ${event.why}`;
+      return `impossible ${stepName(stepNumber)} “${stepText(event.step, undefined, protocol)}”: ${event.why}`;
     case 'handDone':
       return 'the nodes wait for the next step';
     case 'standing':

@@ -170,6 +170,18 @@ describe('branches', () => {
     }
   });
 
+  it('a new act closes the message that offers Redo', async () => {
+    const on = await scene();
+    const offers = () => on.ui.toasts.filter(({ action }) => action !== undefined).length;
+    await on.run.command({ type: 'crash', node: 2, point: 'now' });
+    await on.branches.undo();
+    await settled();
+    expect(offers()).toBe(1);
+    await on.run.command({ type: 'crash', node: 3, point: 'now' });
+    await settled();
+    expect(offers()).toBe(0);
+  });
+
   it('Undo and Redo name their target, or the reason why they are blocked', async () => {
     on.bridge.emit('undoLabels', { undo: 'crash of n2', redo: '' });
     await settled();

@@ -132,6 +132,16 @@ describe('Results', () => {
     expect(text).toContain(`${caption}\n\n| From |`);
   });
 
+  it('marks a stalled wait and its cause, and dims what is nothing', async () => {
+    await played(MINORITY, 40);
+    show(ResultsPanel, { shown: true });
+    await settled();
+    const [, majority, minority] = document.querySelectorAll('tbody tr');
+    expect(texts('.warn-text', majority)).toEqual([]);
+    expect(texts('.warn-text', minority)).toEqual(['28 s', '2 of 5, needs 3']);
+    expect(texts('td.muted-text', minority)).toEqual(['0', '0']);
+  });
+
   it('goes to the end of a clicked period, also from within it', async () => {
     const on = await played(MINORITY, 40);
     show(ResultsPanel, { shown: true });

@@ -44,7 +44,7 @@ function meaningOf(text: string): unknown {
   // Among names that count from 0, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
   const remarks = scenario.remarks.filter((remark) => !remark.includes('a bare number counts'));
   return JSON.parse(
-    JSON.stringify({ ...scenario, challenge, remarks }, (key, value) => {
+    JSON.stringify({ ...scenario, challenge, remarks, fieldRemarks: undefined }, (key, value) => {
       // A request stays as it was written, and its protocol reads both 2 and n2.
       if (key === 'request' && typeof value.to === 'number') return { ...value, to: `n${value.to}` };
       return PROSE.has(key) ? undefined : value;

@@ -89,6 +89,17 @@ describe('the configuration accepts units', () => {
   });
 });
 
+describe('an error quotes the value as the file has it, with advice for the kind of field', () => {
+  test.each([
+    ['config: { backoffMin: 9 s, backoffMax: 1 s }', 'must not be below backoffMin (9 s)'],
+    ['config: { backoffMin: 9999 h }', /must be a time from .* to \d+ s, not "9999 h"$/],
+    ['network: { loss: 10 }', 'not 10: write 10 % if you mean that'],
+    ['mutant: { a: b }', 'not an object: text with a colon'],
+    ['about: null', 'not null, which stands for no value'],
+    ['nodes:', 'is empty: must be'],
+  ])('%s', (rest, message) => expect(refusal(rest)).toMatch(message));
+});
+
 describe('look-alike characters are accepted', () => {
   test.each(['\u00b5s', '\u03bcs', 'us'])('look-alike characters are accepted: 350 %s', (unit) => {
     expect(read(`until: 350 ${unit}\n`).until).toBe(350);

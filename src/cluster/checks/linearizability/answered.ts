@@ -66,6 +66,10 @@ export function historyStateOf({ verdict, answered, full, isProgram }: HistoryEv
 
 /** Words the state of a program's history. */
 export function programVerdict(evidence: HistoryEvidence): ProgramVerdict {
+  return { state: historyStateOf(evidence), text: `${programVerdictTitle(evidence)}.` };
+}
+
+export function programVerdictTitle(evidence: HistoryEvidence): string {
   const { invoked, answered, share } = evidence.answered;
   // Never round to 0 % or 100 %.
   const percent = share === 0 || share === 1 ? share * 100 : Math.min(99, Math.max(1, Math.round(share * 100)));
@@ -75,11 +79,10 @@ export function programVerdict(evidence: HistoryEvidence): ProgramVerdict {
     ? 'the later operations are too many to check'
     : 'the search for an order reached its limit';
   const texts = {
-    passed: `Linearizable; ${count}.`,
-    violation: `Not linearizable; ${count}.`,
-    unanswered: `Not passed: ${invoked === 0 ? 'no operation was requested' : count + lack}.`,
-    unknown: `Undecided: ${limit}; ${count}.`,
+    passed: `Linearizable; ${count}`,
+    violation: `Not linearizable; ${count}`,
+    unanswered: `Not passed: ${invoked === 0 ? 'no operation was requested' : count + lack}`,
+    unknown: `Undecided: ${limit}; ${count}`,
   };
-  const state = historyStateOf(evidence);
-  return { state, text: texts[state] };
+  return texts[historyStateOf(evidence)];
 }

@@ -1,4 +1,4 @@
-import { show } from '#protocols/kit/fields.ts';
+import { mismatch } from '#protocols/kit/fields.ts';
 import { FieldError } from '#util/field-error.ts';
 import type { FaultField, FaultSettings, FieldValue, FaultNumberField, Unit } from './fault.ts';
 
@@ -32,7 +32,7 @@ export function completeSettings(
 
 export function plainObject(value: unknown, path: string): { readonly [key: string]: unknown } {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new SettingsError(path, `must be an object with settings, not ${show(value)}`);
+    throw new SettingsError(path, mismatch('an object with settings', value));
   }
   return value as { readonly [key: string]: unknown };
 }
@@ -42,7 +42,7 @@ function checkField(path: string, field: FaultField, value: unknown): FieldValue
     case 'choice':
       if (!field.choices.some((choice) => choice.value === value)) {
         const names = field.choices.map((choice) => choice.value).join(', ');
-        throw new SettingsError(path, `must be one of ${names}, not ${show(value)}`);
+        throw new SettingsError(path, mismatch(`one of ${names}`, value));
       }
       return value as string;
     case 'numbers':
@@ -58,10 +58,10 @@ function checkField(path: string, field: FaultField, value: unknown): FieldValue
 function checkNumber(path: string, range: Pick<FaultNumberField, 'min' | 'max' | 'unit'>, value: unknown): number {
   const { min, max, unit } = range;
   if (typeof value !== 'number' || !Number.isFinite(value) || value < min || value > max) {
-    throw new SettingsError(path, `must be ${rangeText(min, max, unit)}, not ${show(value)}`);
+    throw new SettingsError(path, mismatch(rangeText(min, max, unit), value, unit === 'share' ? { takes: unit } : {}));
   }
   if (wholeUnits.includes(unit) && !Number.isInteger(value)) {
-    throw new SettingsError(path, `must be a whole number (${unit}), not ${show(value)}`);
+    throw new SettingsError(path, mismatch(`a whole number (${unit})`, value));
   }
   return value;
 }

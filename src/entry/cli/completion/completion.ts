@@ -13,7 +13,7 @@ function optionsOf({ options }: CommandDeclaration) {
   return Object.entries({ ...options, help: flag('print the help') }).map(([key, { value, help }]) => ({
     long: flagOf(key),
     value,
-    help: help.split(';')[0]!,
+    help,
   }));
 }
 

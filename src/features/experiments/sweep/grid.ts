@@ -7,8 +7,8 @@ import { protocolOf } from '#protocols/kits.ts';
 import { timeText } from '#scenario/quantity.ts';
 import type { SweepSpec, SweepValue } from '#scenario/sweep.ts';
 import { isPlain } from '#scenario/units.ts';
-import { withUnits } from '#scenario/source-text.ts';
 import { sameJson } from '#util/json.ts';
+import { FieldError } from '#util/field-error.ts';
 import { Refusal } from '#util/refusal.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { AXES_MAX, POINTS_MAX, RUNS_MAX, VALUES_MAX } from './limits.ts';
@@ -96,7 +96,13 @@ export function gridOf(
     });
   });
   const sweep = { title: singleLine(title), clusters, axes, seed, seeds, until, cells };
-  return { ...sweep, warnings: [...warnings, ...pointWarnings(sweep, starts)], ...(misread.length > 0 && { misread }) };
+  const ofPoints = pointWarnings(sweep, starts);
+  return {
+    ...sweep,
+    warnings: [...warnings, ...ofPoints.map(({ warning }) => warning)],
+    ofPoints,
+    ...(misread.length > 0 && { misread }),
+  };
 }
 
 function checkSize(vary: SweepSpec['vary'], clusters: number, seeds: number): void {
@@ -119,7 +125,10 @@ function withErrorContext<T>(prefix: string, axis: string | null, work: () => T)
   try {
     return work();
   } catch (error) {
-    throw error instanceof Refusal ? new SweepError(prefix + withUnits(error.message), axis) : error;
+    if (!(error instanceof Refusal)) throw error;
+    const message =
+      error instanceof FieldError ? `${error.field}: ${error.withUnits(timeText).message}` : error.message;
+    throw new SweepError(prefix + message, axis);
   }
 }
 

@@ -3,7 +3,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import type { Plain } from '#scenario/units.ts';
-import type { Sweep, SweepStart } from './sweep.ts';
+import type { PointWarning, Sweep, SweepStart } from './sweep.ts';
 import { mergedReality, type Reality } from '#cluster/checks/reality/verdict.ts';
 import { realityNotes, STATUS_TEXTS } from '#cluster/checks/reality/text.ts';
 
@@ -14,7 +14,7 @@ const configOf = ({ config }: RunHeader): Plain => config as Plain;
 export function pointWarnings(
   { cells, clusters, axes }: Pick<Sweep, 'cells' | 'clusters' | 'axes'>,
   starts: readonly SweepStart[],
-): string[] {
+): PointWarning[] {
   return starts.flatMap(({ header: base }, cluster) => {
     const own = cells.filter((cell) => cell.cluster === cluster);
     const isVaried = (field: string): boolean =>
@@ -22,7 +22,8 @@ export function pointWarnings(
     const texts = own.map(({ start: { header } }) => [...objections(header, isVaried), ...outgrown(base, header)]);
     return [...new Set(texts.flat())].map((text) => {
       const affected = own.filter((_, i) => texts[i]!.includes(text));
-      return `${clusters[cluster]}${affected.length === own.length ? '' : ` at ${labelsOf(axes, affected)}`}: ${text}.`;
+      const where = affected.length === own.length ? '' : ` at ${labelsOf(axes, affected)}`;
+      return { problem: text, warning: `${clusters[cluster]}${where}: ${text}.` };
     });
   });
 }

@@ -173,7 +173,7 @@ export class SweepResults {
   }
 
   get warnings(): string[] {
-    const { cells, clusters, warnings } = this.sweep;
+    const { cells, clusters, warnings, ofPoints = [] } = this.sweep;
     const masks = clusters.map(() => 0);
     const hits = clusters.map((): RegionHit[] => []);
     let earlier = 0;
@@ -188,11 +188,12 @@ export class SweepResults {
     }
     const realities = this.#realities();
     const differences = realities.flatMap((one) => one?.differences ?? []);
+    const repeated = ofPoints.flatMap(({ problem, warning }) => (differences.includes(problem) ? warning : []));
     const biases = masks.map((mask) => BIASES.filter((_, i) => (mask >> i) & 1));
     return [
       ...earlierNotes(earlier, this.runs),
       ...pointRealityNotes(this.sweep, realities),
-      ...warnings.filter((text) => !differences.some((one) => text.includes(one))),
+      ...warnings.filter((text) => !repeated.includes(text)),
       ...biasNotes(clusters, biases),
       ...regionNotes(clusters, hits),
       ...this.#setupNotes,

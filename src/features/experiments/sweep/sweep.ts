@@ -32,7 +32,15 @@ export interface GridPosition {
   readonly at: readonly number[];
 }
 
+export interface PointWarning {
+  readonly problem: string;
+  /** The problem with the points that have it. */
+  readonly warning: string;
+}
+
 export interface Sweep extends SweepOutline {
+  /** Those of `warnings` that the runs may report again, as a difference from the real system. */
+  readonly ofPoints?: readonly PointWarning[];
   readonly cells: readonly (GridPosition & { readonly start: SweepStart })[];
   /** The warnings about how values were read, which should be seen before anything runs. */
   readonly misread?: readonly string[];

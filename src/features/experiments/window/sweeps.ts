@@ -8,10 +8,9 @@ import { gridOf, SweepError } from '../sweep/grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from '../sweep/limits.ts';
 import { recordPiece, runCount, sweepPlan, type SweepResults } from '../sweep/results.ts';
 import { variablesOf } from '../sweep/settings.ts';
-import type { SweepReport, SweepStart, Sweep } from '../sweep/sweep.ts';
+import type { SweepStart, Sweep } from '../sweep/sweep.ts';
 import { sweepScenario } from '../sweep/write.ts';
 import { sameJson } from '#util/json.ts';
-import { withDurations, withMoments } from '#util/format.ts';
 import type { BackgroundJob } from './background-job.ts';
 import type { Files } from '#session/files/files.ts';
 import type { OpenComparisonOptions } from './open-comparison.ts';
@@ -77,9 +76,9 @@ export class Sweeps {
     const all = starts.flatMap(({ header }) => variablesOf(header));
     const settings = all
       .filter(({ name }, i) => all.findIndex((other) => other.name === name) === i)
-      .map(({ name, label, suggested }) => ({ name, label, suggested: suggested.map(withDurations) }));
+      .map(({ name, label, suggested }) => ({ name, label, suggested }));
     const commands = Math.max(...starts.map(({ header }) => header.script?.length ?? 0));
-    return { settings, spec, until: withDurations(timeText(until)), commands };
+    return { settings, spec, until: timeText(until), commands };
   }
 
   async start({ spec, until: length }: ExperimentOutput<'sweep:start'>): Promise<string | null> {
@@ -130,7 +129,7 @@ export class Sweeps {
   state(measure: string, beside?: string): ExperimentResults['sweep:state'] {
     const [column, second] = [measure, beside].map((name) => sweepColumns.find(({ id }) => id === name));
     if (column === undefined) throw new CommandError(`there is no measure “${measure}”`);
-    const report = this.#current && forWindow(this.#current.results.report(column, second));
+    const report = this.#current && this.#current.results.report(column, second);
     return {
       ...this.#job.state,
       report: report && this.#isOutdated ? { ...report, warnings: [OUTDATED, ...report.warnings] } : report,
@@ -164,16 +163,4 @@ export class Sweeps {
     if (this.#current === null) throw new CommandError('no sweep has been started');
     return this.#current;
   }
-}
-
-/** Writes the times of a report as the window does. JSON and CSV keep theirs. */
-function forWindow(report: SweepReport): SweepReport {
-  const axes = report.axes.map((axis) => ({
-    ...axis,
-    values: axis.values.map((value) => ({ ...value, label: withDurations(value.label) })),
-  }));
-  // After the title of a cluster, “at 45 ms” is the value of a setting, and no moment.
-  const namesPoints = (text: string): boolean => report.clusters.some((title) => text.startsWith(`${title} at `));
-  const warnings = report.warnings.map((text) => (namesPoints(text) ? withDurations(text) : withMoments(text)));
-  return { ...report, axes, warnings, ...(report.beside && { beside: forWindow(report.beside) }) };
 }

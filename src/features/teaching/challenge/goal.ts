@@ -124,7 +124,7 @@ export class GoalTracker {
   states(): ExpectationState[] {
     const cases = this.#expectations.progress();
     const { isByHand } = this.#expectations;
-    return this.#dated().map(({ since: _since, seq: _seq, ...one }, index) => {
+    return this.#dated().map(({ since: _since, seq: _seq, rule: _rule, ...one }, index) => {
       const { text, state } = one;
       const goal = this.#goals[index]!;
       if (state !== 'open' || !('subject' in goal)) return one;

@@ -40,7 +40,12 @@ const CAUSES: { readonly [type in Pattern['type']]?: readonly ChallengeMove[] } 
  * @param text the scenario's source
  * @param mayBeSolution whether the file may be a player's copy, whose commands are meant to reach the goal
  */
-export function challengeWarnings(scenario: Scenario, text: string, name: string, mayBeSolution = false): string[] {
+export function challengeWarnings(
+  scenario: Scenario,
+  text: string | null,
+  name: string,
+  mayBeSolution = false,
+): string[] {
   if (scenario.challenge === undefined) return [];
   const { header } = scenarioRun(scenario, CHALLENGE_SEED_DEFAULT);
   if (!isChallenge(header)) return [];
@@ -56,12 +61,14 @@ export function challengeWarnings(scenario: Scenario, text: string, name: string
     const message = `is too late: the judge gives up after about ${timeText(idle.gaveUpAt)} of this run, and grades it too-long`;
     slips.push({ path: ['until'], message });
   }
-  const { document, lines } = readScenarioSource(text, name, (written) => written);
-  return slips
-    .slice(0, PROBLEMS_MAX)
-    .map(({ path, message }) =>
-      fileProblemText(name, { line: lineOf(document, path, null, lines), field: fieldText(path), message }),
-    );
+  const source = text === null ? null : readScenarioSource(text, name, (written) => written);
+  return slips.slice(0, PROBLEMS_MAX).map(({ path, message }) =>
+    fileProblemText(name, {
+      line: source && lineOf(source.document, path, null, source.lines),
+      field: fieldText(path),
+      message,
+    }),
+  );
 }
 
 /** Whether a scenario adds moves to a challenge of the library. */

@@ -4,7 +4,7 @@
  */
 import { configuredBy } from '../config/describe.ts';
 import type { SettingTable } from '../config/table.ts';
-import { integerField, objectField, show } from '../fields.ts';
+import { integerField, mismatch, objectField } from '../fields.ts';
 import { createPaged, forkPaged, getPaged, latestPaged, pagedEntries } from '#util/paged.ts';
 import {
   ProtocolError,
@@ -69,8 +69,7 @@ export function protocolFromRules<Slot, Message extends RulesMessage>(
   function request(given: unknown): RulesRequest {
     const { type, slot, value, config: next } = objectField('request', given, ['type', 'slot', 'value', 'config']);
     if (type === 'configure') return { type, config: settings.check(next) };
-    if (type !== 'propose')
-      throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
+    if (type !== 'propose') throw new ProtocolError('request.type', mismatch('"propose" or "configure"', type));
     if (typeof value !== 'string' || value === '' || value.length > TEXT_LENGTH_MAX) {
       throw new ProtocolError('request.value', `must be text with 1 to ${TEXT_LENGTH_MAX} characters`);
     }

@@ -8,7 +8,7 @@
  */
 import { shownNames } from '#util/names.ts';
 import { nameOf, NODES_MAX, type NodeId } from '../actors.ts';
-import { integerField, listField, objectField, show } from '../fields.ts';
+import { integerField, listField, mismatch, objectField } from '../fields.ts';
 import { ProtocolError } from '../protocol-error.ts';
 
 export type Phase = 1 | 2;
@@ -278,10 +278,7 @@ export function checkQuorum(
       };
     }
     default:
-      throw new ProtocolError(
-        `${field}.type`,
-        `must be "majority", "counted", "grid", "weighted" or "sets", not ${show(type)}`,
-      );
+      throw new ProtocolError(`${field}.type`, mismatch('"majority", "counted", "grid", "weighted" or "sets"', type));
   }
 }
 

@@ -119,7 +119,7 @@ function readVote(path: string, given: unknown, proposers: readonly NodeId[]): O
   const { ballot, value } = fieldsIn(path, vote, [['ballot'], ['value']]);
   const acceptedBallot = readBallot(`${path}.ballot`, ballot, proposers);
   if (typeof value !== 'string' || value.trim() === '' || value.length > TEXT_LENGTH_MAX)
-    throw mustBe(`${path}.value`, `text of 1 to ${TEXT_LENGTH_MAX} characters`, value);
+    throw mustBe(`${path}.value`, `text of 1 to ${TEXT_LENGTH_MAX} characters`, value, 'text');
   // Packets cannot carry a lone surrogate, so the disk must not hold one either.
   return { acceptedBallot, acceptedValue: value.trim().replace(/\p{Surrogate}/gu, '\uFFFD') };
 }

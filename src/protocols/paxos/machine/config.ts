@@ -2,7 +2,7 @@
 import { DURATION } from '#protocols/kit/config/declaration.ts';
 import { between, chance } from '#protocols/kit/config/sample.ts';
 import { defineSettings, type ConfigOf } from '#protocols/kit/config/table.ts';
-import { integerField, objectField, show } from '#protocols/kit/fields.ts';
+import { integerField, mismatch, objectField, show } from '#protocols/kit/fields.ts';
 import { actorNamed, NODES_MAX, ProtocolError, TEXT_LENGTH_MAX, type NodeId } from '#protocols/kit/protocol.ts';
 import { STEP_ROUND_MAX } from '#protocols/kit/trace.ts';
 import { checkQuorum } from '#protocols/kit/votes/quorum.ts';
@@ -90,7 +90,7 @@ export const paxosSettings = defineSettings(
   {
     validate({ backoffMin, backoffMax }) {
       if (backoffMax < backoffMin)
-        throw new ProtocolError('config.backoffMax', `must not be below backoffMin (${backoffMin} µs)`);
+        throw new ProtocolError('config.backoffMax', (time) => `must not be below backoffMin (${time(backoffMin)})`);
     },
     released: {
       sampled: {
@@ -146,7 +146,7 @@ export function checkRequest(given: unknown): PaxosRequest {
       ),
     };
   }
-  throw new ProtocolError('request.type', `must be "propose" or "configure", not ${show(type)}`);
+  throw new ProtocolError('request.type', mismatch('"propose" or "configure"', type));
 }
 
 function checkReceiver(given: unknown): NodeId {
@@ -162,7 +162,7 @@ function checkRound(given: unknown): number {
 }
 
 function checkValue(given: unknown): string {
-  if (typeof given !== 'string') throw new ProtocolError('request.value', `must be text, not ${show(given)}`);
+  if (typeof given !== 'string') throw new ProtocolError('request.value', mismatch('text', given, { takes: 'text' }));
   if (given.length < 1 || given.length > TEXT_LENGTH_MAX) {
     throw new ProtocolError('request.value', `must have 1 to ${TEXT_LENGTH_MAX} characters, not ${given.length}`);
   }
@@ -184,7 +184,7 @@ function checkRoles(given: unknown, nodes: readonly NodeId[]): readonly (readonl
 }
 
 function checkRolesOf(field: string, given: unknown): readonly PaxosRole[] {
-  if (!Array.isArray(given)) throw new ProtocolError(field, `must be a list of roles, not ${show(given)}`);
+  if (!Array.isArray(given)) throw new ProtocolError(field, mismatch('a list of roles', given, { takes: 'list' }));
   for (const role of given as unknown[]) {
     if (!ROLES.includes(role as PaxosRole)) {
       throw new ProtocolError(field, `${show(role)} is not a role; there are ${ROLES.join(', ')}`);

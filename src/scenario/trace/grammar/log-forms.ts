@@ -9,6 +9,7 @@ import { NEXT_ID, operation, quotedOperation } from './operations.ts';
 import { anyOf, either, once, optional, set, verb, type Rule } from './rules.ts';
 import { rank, unchecked } from './terms.ts';
 import { isKeyword, RANK_WORDS } from '#cluster/step-syntax/vocabulary.ts';
+import { operationProblem } from '#cluster/by-hand/request-step.ts';
 
 const isNoName: Rule = (cursor) => cursor.roster.node(cursor.word().text) === null;
 
@@ -207,7 +208,7 @@ export const LOG_FORMS: readonly Form[] = [
         return { type: 'operate', node: actor(match), operation: checkOperation(match.operation) };
       } catch (error) {
         if (!(error instanceof ProtocolError)) throw error;
-        return match.refuse(error.message.replace(/^operation\.(\w+):?/, 'the $1'));
+        return match.refuse(operationProblem(error));
       }
     },
   },

@@ -270,6 +270,7 @@ function misspeltForm(trials: readonly Trial[], cursor: Cursor): Form | undefine
 
 /** Appends the forms, each with a subject that can take that step. */
 function withForms(problem: string, forms: readonly Form[], { from = [] }: Found, roster: Roster): string {
+  if (roster.scope.isPartTyped) return problem;
   const shown = forms.map(({ syntax }) => {
     const able = syntax.includes('ROUND') ? roster.proposers : roster.actors;
     const node = able.find((one) => one === from[0]) ?? able[0] ?? 1;

@@ -10,6 +10,8 @@ import { wordKey } from '#cluster/step-syntax/vocabulary.ts';
 
 export type StepScope = Pick<RunHeader, 'protocol' | 'config' | 'nodes' | 'clients' | 'names'> & {
   readonly given?: unknown;
+  /** The user has typed only a part of the line, so an error does not say how to write a whole one. */
+  readonly isPartTyped?: true;
 };
 
 export interface Role {

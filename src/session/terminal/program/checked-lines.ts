@@ -1,9 +1,8 @@
 /** The lines of a summary that say which checks a program's reports and labels allowed. */
 import type { World } from '#cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
-import { uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
+import { reportChecks, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import { DECIDING_PROGRAM } from '#protocols/program/config.ts';
-import { labelChecks } from '#protocols/program/labels/unchecked.ts';
 
 const indented = (text: string): string => `           ${text}`;
 
@@ -16,8 +15,7 @@ export function checkedLines(world: World, checked: readonly string[], sort: Pro
     why === null
       ? `${world.chosenCount} committed, checked for ${names || 'Agreement'}`
       : `Agreement was not checked: ${why}${names && `. Checked: ${names}`}`;
-  const ofLabels = uncheckedReports(checked, sort).filter((text) =>
-    labelChecks.some(({ name }) => text.startsWith(name)),
-  );
+  // The line above speaks for the checks of reports.
+  const ofLabels = uncheckedReports([...checked, ...reportChecks.map(({ name }) => name)], sort);
   return [`  log      ${log}`, ...ofLabels.map(indented)];
 }

@@ -6,6 +6,7 @@ import type { ServerLog } from '#protocols/kit/log-steps.ts';
 import { namer } from '#protocols/kit/trace.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { kitNamed, protocolNamed } from '#protocols/kits.ts';
+import { sortOf } from '#protocols/log-service/command.ts';
 import { printableLine } from '#util/printable.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { repeatOf } from '#view/model/repeats.ts';
@@ -18,14 +19,22 @@ const SIDE_BY_SIDE_MIN = 5;
 const COMMITTED = '✓';
 const ABSENT = { snapshot: `snapshot ${COMMITTED}`, earlier: '…', gap: '(gap)', end: '' };
 
-/** A label, then a cell for each server. */
-type Row = readonly string[];
+interface Cell {
+  readonly text: string;
+  readonly isMemberList?: boolean;
+}
+
+interface Row {
+  readonly label: string;
+  /** One for each server. */
+  readonly cells: readonly Cell[];
+}
 
 export const logRulesOf = ({ protocol }: World) => kitNamed(protocol).hand?.log;
 const rankText = (world: World, rank: Rank): string => faceIn(world).rank(rank).text;
 
-function cellText(world: World, servers: readonly ServerLog[], held: LogTableCell, count: number): string {
-  if (typeof held === 'string') return ABSENT[held];
+function entryCell(world: World, servers: readonly ServerLog[], held: LogTableCell, count: number): Cell {
+  if (typeof held === 'string') return { text: ABSENT[held] };
   const first = held.isCommitted ? repeatOf(world, held.slot) : null;
   const own = first === null ? printableLine(entryCommandText(world, held, servers)) : `repeat of ${first}`;
   const command = count > 1 ? `×${count}` : own;
@@ -33,19 +42,24 @@ function cellText(world: World, servers: readonly ServerLog[], held: LogTableCel
   const initial = logRulesOf(world)!.hasGaps ? '' : faceIn(world).words.rank.charAt(0);
   const rank = rankText(world, held.rank);
   const label = held.counter === undefined || count > 1 ? initial + rank : `(${rank},${held.counter})`;
-  return `${held.isSaved || held.isVoted ? label : '–'} ${command}${held.isCommitted ? ` ${COMMITTED}` : ''}`;
+  const text = `${held.isSaved || held.isVoted ? label : '–'} ${command}${held.isCommitted ? ` ${COMMITTED}` : ''}`;
+  return { text, isMemberList: sortOf(held.value) === 'members' };
 }
 
 function gridOf(world: World, servers: readonly ServerLog[], before: readonly ServerLog[]): Row[] {
   const { candidateWord = 'candidate', hasGaps = false } = logRulesOf(world)!;
+  const row = (label: string, textOf: (server: ServerLog) => string): Row => ({
+    label,
+    cells: servers.map((server) => ({ text: textOf(server) })),
+  });
   return [
-    ['', ...servers.map(({ node }) => namer(world.names)(node))],
-    ['role', ...servers.map(({ role }) => (role === 'candidate' ? candidateWord : role))],
-    [faceIn(world).words.rank, ...servers.map(({ rank }) => (rank === null ? '–' : rankText(world, rank)))],
-    ...logRows(servers, before, hasGaps).map(({ first, last, held }) => [
-      first === last ? `[${first}]` : `[${first}–${last}]`,
-      ...servers.map((_, at) => cellText(world, servers, held?.[at] ?? 'earlier', last - first + 1)),
-    ]),
+    row('', ({ node }) => namer(world.names)(node)),
+    row('role', ({ role }) => (role === 'candidate' ? candidateWord : role)),
+    row(faceIn(world).words.rank, ({ rank }) => (rank === null ? '–' : rankText(world, rank))),
+    ...logRows(servers, before, hasGaps).map(({ first, last, held }) => ({
+      label: first === last ? `[${first}]` : `[${first}–${last}]`,
+      cells: servers.map((_, at) => entryCell(world, servers, held?.[at] ?? 'earlier', last - first + 1)),
+    })),
   ];
 }
 
@@ -58,39 +72,39 @@ function fitted(cell: string, width: number): string {
 }
 
 /** A list of members continues on further lines, since a shortened one would read as other members. */
-function linesOf(cell: string, width: number): string[] {
-  if (cell.length <= width || !/^\S+ members /.test(cell)) return [cell];
-  return cell.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, 'gu'))!;
+function linesOf({ text, isMemberList }: Cell, width: number): string[] {
+  if (text.length <= width || !isMemberList) return [text];
+  return text.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, 'gu'))!;
 }
 
 /** Returns a printer that gives all these grids the same columns. */
 function gridPrinter(grids: readonly Row[][], indent: number): (grid: readonly Row[]) => string[] {
   const most = (measure: (row: Row) => number): number =>
     grids.flat().reduce((max, row) => Math.max(max, measure(row)), 0);
-  const labelWidth = most((row) => row[0]!.length);
+  const labelWidth = most((row) => row.label.length);
   const room = COLUMNS_MAX - indent - labelWidth;
   const allowed =
     Math.floor(
       room /
         Math.min(
           SIDE_BY_SIDE_MIN,
-          most((row) => row.length - 1),
+          most((row) => row.cells.length),
         ),
     ) - GAP;
   const width = Math.min(
     allowed,
-    most((row) => Math.max(...row.slice(1).map((cell) => cell.length + 1))),
+    most((row) => Math.max(...row.cells.map(({ text }) => text.length + 1))),
   );
   const sideBySide = Math.floor(room / (width + GAP));
   return (grid) =>
-    Array.from({ length: Math.ceil((grid[0]!.length - 1) / sideBySide) }).flatMap((_, band) =>
-      grid.flatMap(([label, ...cells]) => {
+    Array.from({ length: Math.ceil(grid[0]!.cells.length / sideBySide) }).flatMap((_, band) =>
+      grid.flatMap(({ label, cells }) => {
         const shown = cells.slice(band * sideBySide, (band + 1) * sideBySide).map((cell) => linesOf(cell, width));
         return Array.from({ length: Math.max(...shown.map(({ length }) => length)) }, (_, line) => {
           const parts = shown.map((lines) => fitted(lines[line] ?? '', width));
           return (
             ' '.repeat(indent) +
-            [(line === 0 ? label! : '').padEnd(labelWidth), ...parts].join(' '.repeat(GAP)).trimEnd()
+            [(line === 0 ? label : '').padEnd(labelWidth), ...parts].join(' '.repeat(GAP)).trimEnd()
           );
         });
       }),

@@ -38,12 +38,18 @@ export function builtInRun(read: ReadScenario | null, seed: number, options: Par
   return { ...plainRun(header), title };
 }
 
-export type ScenarioWarnings = (scenario: ReadScenario, text: string, name: string, mayBeSolution: boolean) => string[];
+/** @param text the file, in which the warnings find their lines; `null` if the user has seen no lines */
+export type ScenarioWarnings = (
+  scenario: ReadScenario,
+  text: string | null,
+  name: string,
+  mayBeSolution: boolean,
+) => string[];
 
 /** Warns of the parts of a file that are for other commands than `run`. */
 export function otherPartWarnings(
   scenario: ReadScenario,
-  text: string,
+  text: string | null,
   name: string,
   challengeWarnings: ScenarioWarnings,
 ): string[] {

@@ -387,7 +387,7 @@ export class RunReport {
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
     for (const fact of serviceFacts(this.#account.totals.service(ending.at), this.#account.totals.aborts))
-      if (isTimed && (!program || fact.label !== 'Operations'))
+      if (isTimed && (!program || fact.kind !== 'operations'))
         this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
     const reality = realityOf(this.#header, this.#world.exposure);
     for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);

@@ -125,8 +125,10 @@ export function fateClause(
     case 'waiting':
       return `${what} ${be(telling, count)} still waiting`;
     // Such a value may yet be chosen, so its request is not said to have failed.
-    case 'lost in a crash':
-      return `${what} had no answer when ${only === undefined ? clients.replace('client', isClient(some[0]?.node ?? 0) ? 'client' : 'server') : nameOf(only.node)} crashed`;
+    case 'lost in a crash': {
+      const askers = isClient(some[0]?.node ?? 0) ? clients : count === 1 ? 'its server' : 'their servers';
+      return `${what} had no answer when ${only === undefined ? askers : nameOf(only.node)} crashed`;
+    }
     case 'given up':
     case 'refused':
     case 'aborted':

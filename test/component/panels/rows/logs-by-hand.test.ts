@@ -146,6 +146,8 @@ it('requests are written as steps, whose waiting messages name their slot and va
     expect.stringContaining('"sing" is not an operation'),
     'sing',
   ]);
+  // The field takes only the operation, so the form of a whole line would mislead.
+  expect(one('[role="alert"]').textContent).not.toContain('is asked to');
   await ask();
   await useDatabase().operate({ type: 'put', key: 'y', value: '2' });
   await drawn();

@@ -1,8 +1,10 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import ScenarioCard from '#renderer/panels/story/ScenarioCard.vue';
 import { library } from '#scenario/library.ts';
 import { eventually } from '#test/support/eventually.ts';
-import { clear, one, scene, settled, show, type TestScene } from '../../support/mounting.ts';
+import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
 
 afterEach(clear);
 
@@ -32,4 +34,30 @@ describe('the text of a scenario', () => {
     expect(one('.lesson p').textContent).toBe('As I tell it.');
     expect(asked(on)).toEqual([]);
   });
+});
+
+it('an expectation about one check is shown by the rule of that check, however it is spelled', async () => {
+  const on = await scene();
+  const expected = [
+    'never Agreement violated',
+    'Never agreement violated before 2 s',
+    'Agreement violated within 1 s after n1 crashes',
+    'red chosen',
+  ];
+  const scenario = { synod: 1, title: 'T', about: 'A', protocol: 'paxos', until: '3 s', expect: expected };
+  writeFileSync(join(on.bridge.folder, 'rules.json'), JSON.stringify(scenario));
+  on.bridge.picked = 'rules.json';
+  await on.files.open();
+  await settled();
+  show(ScenarioCard);
+  await play(on, 1_000_000);
+  on.bridge.flushTimeline();
+  await flushThrottled();
+  const { meaning } = on.run.session!.proven.checks.find(({ name }) => name === 'Agreement')!;
+  expect([...document.querySelectorAll('.lesson li')].map(({ textContent }) => textContent.trim())).toEqual([
+    `open: this rule holds: ${meaning}`,
+    `open: this rule holds for 2 s: ${meaning}`,
+    `open: this rule is broken within 1 s after “n1 crashes”: ${meaning}`,
+    'open: red chosen',
+  ]);
 });

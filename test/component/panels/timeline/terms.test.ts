@@ -63,6 +63,12 @@ describe('leader terms', () => {
     ]);
   });
 
+  it('a numbered term has a shorter label for a short bar', () => {
+    const memory = new TermMemory();
+    memory.learn([term(2, 3, 100, 200)]);
+    expect(memory.spans(faceOf({ name: 'raft' }), [])).toMatchObject([{ text: 'n2 term 3', shortText: 'n2 3' }]);
+  });
+
   it('leader terms are kept after the world drops them or shows an earlier moment', () => {
     const memory = new TermMemory();
     memory.learn([term(1, 10, 100, 200), term(2, 30, 200, 500)]);

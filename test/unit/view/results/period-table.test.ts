@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { periodsCsv } from '#view/results/period-json.ts';
-import { periodsMarkdown, periodTexts } from '#view/results/period-table.ts';
+import { periodColumns, periodsMarkdown, periodTexts } from '#view/results/period-table.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { exported } from '#test/support/exported.ts';
 import { withNames } from '#util/names.ts';
@@ -53,6 +53,37 @@ it('the loss of a leader shows in its own row, although the request was made bef
   expect(parseFloat(rows[1]!['Longest wait']!)).toBeGreaterThan(5);
   expect(rows[1]).toMatchObject({ Chosen: '1', Answered: '1', Waiting: '0' });
   expect(rows.map(({ Why }) => Why !== '')).toEqual([false, true]);
+});
+
+/** The tones of a column, by its place, for each row of the last period. */
+function tonesOf(place: number, ...[commands, fields]: Parameters<typeof tableOf>) {
+  const { periods, cluster } = tableOf(commands, fields);
+  const column = periodColumns(periods, protocolOf(cluster.scheduler.header)).find((one) => one.place === place)!;
+  return periods.at(-1)!.islands.map((row) => column.cell(row, periods.at(-1)!).tone);
+}
+
+it('a lack of quorum is a warning only where a request waits', () => {
+  const WHY = 10;
+  expect(tonesOf(WHY, [[1, split('12|345')]], { until: '20 s' }).at(-1)).toBe('muted');
+  expect(
+    tonesOf(
+      WHY,
+      [
+        [1, split('12|345')],
+        [2, propose(1, 'red')],
+      ],
+      { until: '20 s' },
+    ).at(-1),
+  ).toBe('warn');
+});
+
+it('the time to answer is a warning where requests only failed', () => {
+  const column = periodColumns(unheard.periods, paxos).find(({ place }) => place === 5)!;
+  const [period] = unheard.periods;
+  const toneOf = (counts: object) =>
+    column.cell({ ...period!.islands[0]!, asked: 3, answered: 0, ...counts }, period!).tone;
+  expect([{ rejected: 1 }, { refused: 2 }].map(toneOf)).toEqual(['warn', 'warn']);
+  expect([{ rejected: 1, answered: 1 }, { refused: 1 }].map(toneOf)).toEqual([undefined, undefined]);
 });
 
 it('a median is bounded by the median of the waits', () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { latencyRange } from '#cluster/network/faults/latency.ts';
-import { LATENCY_STOPS, latencyStop, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
+import { LATENCY_STOPS, latencyStop, parseLatency, scaledLatency } from '#renderer/panels/quick/network-summary.ts';
 import { pickProposalSender, parseWriteText } from '#renderer/stores/proposal.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { traced } from '#test/support/traced.ts';
@@ -14,6 +14,8 @@ it.each([
 ])('the latency slider shows %o as %s, and reaches every stop with valid settings', (given, text) => {
   const latency = completeNetwork({ latency: given }).latency!;
   expect(latencyRange([latency])).toBe(text);
+  // The text stands in a field, which the user may submit as it is.
+  expect(latencyRange([{ ...latency, ...parseLatency({ min: 0, max: 60_000_000, unit: 'µs' }, text) }])).toBe(text);
   for (const [stop, median] of LATENCY_STOPS.entries())
     expect(latencyStop(completeNetwork({ latency: scaledLatency(latency, median, 60_000_000) }).latency!)).toBe(stop);
 });
