@@ -3,11 +3,10 @@
  * what the node did, which rule forbids it, and what followed. The names of the checks are no part of it.
  */
 import { slotWord, type Breach } from '#protocols/kit/face/face.ts';
-import { namedText } from '#protocols/kit/named-text.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { clientHarms } from '#protocols/kit/proofs/harm.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
-import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { violationText, violatorIn } from '#protocols/kit/proofs/violation-text.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { stepAt, type StepHistory } from './place.ts';
@@ -67,8 +66,9 @@ export function breachHeadline(
   protocol: Named & Pick<AnyProtocol, 'slotName'>,
   { check, slot, text }: Found & Pick<Violation, 'slot'>,
 ): string {
+  const node = violatorIn(text);
   return (breachOf(protocol, check)?.headline ?? 'A rule is broken')
-    .replace('{node}', () => namedText(/^n\d+/.exec(text)?.[0] ?? 'A server'))
+    .replace('{node}', () => (node === null ? 'A server' : nameOf(node)))
     .replace('{slot}', `${slotWord(faceOf(protocol), protocol)} ${slot}`);
 }
 
@@ -85,7 +85,9 @@ export function breachSentence(
     const template = breachOf(protocol, one.check)?.headline;
     if ((one !== cause && one !== harm) || template === undefined) return [];
     const text = breachHeadline(protocol, one);
-    return template.startsWith('{node}') && /^n\d/.test(one.text) ? text : `${text[0]!.toLowerCase()}${text.slice(1)}`;
+    return template.startsWith('{node}') && violatorIn(one.text) !== null
+      ? text
+      : `${text[0]!.toLowerCase()}${text.slice(1)}`;
   });
   return `A rule was broken${clauses.length > 0 ? `: ${clauses.join(', and ')}` : ''}.`;
 }

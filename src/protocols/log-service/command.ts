@@ -71,7 +71,11 @@ export function describeCommand(command: LogCommand): string {
 
 /** Like `textOfMember`, for a person to read. */
 export function describeMember(member: Member): string {
-  return usesReleasedWording() || member.diskId === 1 ? textOfMember(member) : `${nameOf(member.node)} (new disk)`;
+  return usesReleasedWording() ? textOfMember(member) : plainMember(member);
+}
+
+export function plainMember({ node, diskId }: Member): string {
+  return diskId === 1 ? nameOf(node) : `${nameOf(node)} (new disk)`;
 }
 
 /** Describes the first record of a disk, as the object of "saved". */
@@ -103,15 +107,18 @@ export function textOfOperation(operation: Operation, word = wordOf): string {
       return `get ${word(operation.key)}`;
     case 'put':
       return `put ${word(operation.key)} = ${word(operation.value)}`;
-    case 'cas': {
-      const expected = operation.expected === null ? 'nothing' : word(operation.expected);
-      return `cas ${word(operation.key)}: ${expected} → ${word(operation.value)}`;
-    }
+    case 'cas':
+      return `cas ${swapText(operation, word)}`;
   }
 }
 
+/** Formats the operands of a swap: `x: 1 → 2`. */
+export function swapText({ key, expected, value }: Extract<Operation, { type: 'cas' }>, word = wordOf): string {
+  return `${word(key)}: ${expected === null ? 'nothing' : word(expected)} → ${word(value)}`;
+}
+
 /** Quotes anything other than a plain word, and the reserved word `nothing`. */
-function wordOf(text: string): string {
+export function wordOf(text: string): string {
   // Most words are ASCII, and the first test is several times faster.
   const isWord = /^[\w.-]+$/.test(text) || /^[\p{L}\p{N}_.-]+$/u.test(text);
   return isWord && text !== 'nothing' ? text : JSON.stringify(text);

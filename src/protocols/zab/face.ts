@@ -15,7 +15,7 @@ import { say } from '../kit/face/claim.ts';
 import { leads, nodesWithStatus, outOf } from '../kit/face/phrases.ts';
 import type { Rank } from '../kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
-import { commandOfClient } from '../log-service/command.ts';
+import { commandOfClient, plainMember, sortOf } from '../log-service/command.ts';
 import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import {
   entryCells,
@@ -31,6 +31,7 @@ import { zxidText } from './machine/zxid.ts';
 import type { EntryView, ZabReplica, ZabSlot } from './machine/view.ts';
 import { breaches } from './breaches.ts';
 import { elections } from './elections.ts';
+import { readCommand } from '../log-service/read-command.ts';
 
 const slotMeaning = (slot: number): string =>
   `Transaction ${slot} of the history. Until it is committed, a new leader can remove it.`;
@@ -44,8 +45,13 @@ const { rankOf, fact } = numberedRanks('Epoch', 'leads');
 const lastText = (last: Zxid): string => (last.epoch === 0 ? 'none' : zxidText(last));
 
 /** Formats a command. A change of members names the new group, then the group that it replaces. */
-const readable = (value: string): string =>
-  commandOfClient(value).replace(/^(members .*) and (.*)$/, '$1 instead of $2');
+function readable(value: string): string {
+  const command = sortOf(value) === 'members' ? readCommand(value) : null;
+  if (command?.type !== 'members' || command.old === undefined) return commandOfClient(value);
+  const [members, old] = [command.members, command.old].map((group) => group.map(plainMember).join(' '));
+  return `members ${members} instead of ${old}`;
+}
+
 const cellOf = (entry: EntryView | null | undefined): Pick<LabelledValue, 'rank' | 'text'> =>
   fact('', entry?.rank ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
 

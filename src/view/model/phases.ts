@@ -16,7 +16,7 @@ import { hasteHint, unlabelledLine } from './deciding-line.ts';
 import { failureLine } from './program-line.ts';
 import { leaderOf } from './leader.ts';
 import { isSlotRecent, latestDecision, latestSlot, slotInFocus } from './slots.ts';
-import { abridged, isBrief, slotWord, withoutClient } from './words.ts';
+import { abridged, isBrief, slotWord, bareCommand } from './words.ts';
 
 const HEADLINE_VALUE_MAX = 12;
 const STORY_VALUE_MAX = 40;
@@ -29,8 +29,7 @@ export function slotSuffix(world: World, slot: number, before: 'in' | 'of' = 'in
 
 /** A value as it stands in a sentence: `red`, `x = 5`. */
 export function valueInSentence(face: Face, value: string, most = STORY_VALUE_MAX): string {
-  const text = withoutClient(face, value);
-  return abridged(text === value ? text : text.replace(/^put /, ''), most);
+  return abridged(bareCommand(face, value), most);
 }
 
 export const mustPropose = phrase(

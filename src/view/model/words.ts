@@ -3,20 +3,22 @@ import {
   isAborted,
   rankPhrase,
   readable,
-  slotWord as wordOf,
+  slotWord as slotWordOf,
   type Face,
   type ShownRank,
 } from '#protocols/kit/face/face.ts';
-import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { operationIn, sortOf } from '#protocols/log-service/command.ts';
+import { swapText, textOfOperation, wordOf } from '#protocols/log-service/command.ts';
+import type { Operation } from '#protocols/log-service/operation.ts';
+import { commandIn } from '#protocols/log-service/read-command.ts';
 import { capital } from '#util/format.ts';
 import { graphemesOf, shortened } from '#util/graphemes.ts';
 
 export { isAborted, rankPhrase, readable, shortened };
 
 export function slotWord(protocol: Pick<AnyProtocol, 'name' | 'slotName'>, count = 1): string {
-  return wordOf(faceOf(protocol), protocol, count);
+  return slotWordOf(faceOf(protocol), protocol, count);
 }
 
 export function chosenWord(protocol: Pick<AnyProtocol, 'name' | 'slotName'>, count = 1): string {
@@ -58,44 +60,69 @@ export function inSlotText(
   return slot > 1 && rank !== null && !protocol.leaders ? ` in ${slotWord(protocol)} ${slot}` : '';
 }
 
-/** Takes the stored command of a client apart; `null` for any other value. */
-function clientCommandIn(face: Face, value: string): { readonly client: string; readonly text: string } | null {
-  const found = face.readableValue === undefined || face.isOpaque ? null : operationIn(value);
-  return found && { client: found.session.slice(0, found.session.lastIndexOf('.')), text: found.text };
+export function withoutClient(face: Face, value: string): string {
+  const command = commandIn(face, value);
+  return command?.type === 'operation' ? textOfOperation(command.operation) : readable(face, value);
 }
 
-export function withoutClient(face: Face, value: string): string {
-  return clientCommandIn(face, value)?.text ?? readable(face, value);
+const assignment = ({ key, value }: { key: string; value: string }, sign = ' = '): string =>
+  wordOf(key) + sign + wordOf(value);
+
+/** Like `withoutClient`, and a `put` is just `x = 1`. */
+export function bareCommand(face: Face, value: string): string {
+  const command = commandIn(face, value);
+  return command?.type === 'operation' && command.operation.type === 'put'
+    ? assignment(command.operation)
+    : withoutClient(face, value);
 }
 
 /** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
 export function briefCommand(face: Face, value: string): string {
-  const command = withoutClient(face, value);
-  if (face.isOpaque) return command.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, '');
-  if (command === 'begin') return `${clientCommandIn(face, value)?.client ?? ''} begin`.trim();
-  if (sortOf(value) === 'members')
-    return value.includes(' and ') ? 'joint' : `members: ${value.match(/n\d+/g)?.length}`;
-  return command
-    .replace(/^(?:put|cas) /, '')
-    .replace(/^write (.*) in (#\d+)$/s, '$2: $1')
-    .replace(' = ', '=');
+  if (face.isOpaque)
+    return readable(face, value)
+      .replace(/^(write \d+) = /, '$1=')
+      .replace(/ \(c\d+ #\d+\)$/, '');
+  const command = commandIn(face, value);
+  if (command?.type === 'members') return command.old ? 'joint' : `members: ${command.members.length}`;
+  if (command?.type !== 'operation') return value;
+  const { client, operation } = command;
+  switch (operation.type) {
+    case 'begin':
+      return `${nameOf(client)} begin`;
+    case 'put':
+      return assignment(operation, '=');
+    case 'write':
+      return `#${operation.transaction}: ${assignment(operation, '=')}`;
+    case 'cas':
+      return swapText(operation);
+    default:
+      return textOfOperation(operation);
+  }
 }
 
-const operationClauses: readonly (readonly [RegExp, string])[] = [
-  [/^begin$/, 'begins a transaction'],
-  [/^commit #/, 'ends transaction '],
-  [/^abort #/, 'aborts transaction '],
-  [/^write (.*) in #\d+$/s, 'writes $1'],
-  [/^put /, 'sets '],
-  [/^get /, 'reads '],
-  [/^cas /, 'tries to swap '],
-];
+function operationClause(operation: Operation): string {
+  switch (operation.type) {
+    case 'begin':
+      return 'begins a transaction';
+    case 'commit':
+      return `ends transaction ${operation.transaction}`;
+    case 'abort':
+      return `aborts transaction ${operation.transaction}`;
+    case 'write':
+      return `writes ${assignment(operation)}`;
+    case 'put':
+      return `sets ${assignment(operation)}`;
+    case 'get':
+      return `reads ${wordOf(operation.key)}`;
+    case 'cas':
+      return `tries to swap ${swapText(operation)}`;
+  }
+}
 
 /** A client's command as a clause (`c2 ends transaction 2`); `null` for any other value. */
 export function commandClause(face: Face, value: string): string | null {
-  const { client, text: operation = '' } = clientCommandIn(face, value) ?? {};
-  const clause = operationClauses.find(([pattern]) => pattern.test(operation));
-  return clause === undefined ? null : `${client} ${operation.replace(...clause)}`;
+  const command = commandIn(face, value);
+  return command?.type === 'operation' ? `${nameOf(command.client)} ${operationClause(command.operation)}` : null;
 }
 
 export function isMembershipChange({ protocol }: Pick<World, 'protocol'>, value: string): boolean {

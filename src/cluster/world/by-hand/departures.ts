@@ -85,9 +85,9 @@ function sentenceOf(world: World, departure: Departure, nodes: readonly NodeId[]
   if (demanded.length === 0) return `${opening} wrongly ${did}.`;
   if (!isAlike) return `${opening} ${did}, and ${doesNot} ${due}.`;
   // The verb is said once, and so are the receivers.
-  const to = ` to ${namesText([...new Set(done.flatMap((one) => (one.type === 'send' ? one.to : [])))])}`;
-  const rest = due.slice(due.indexOf(' ') + 1);
-  return `${opening} ${did}, instead of ${did.endsWith(to) && rest.endsWith(to) ? rest.slice(0, -to.length) : rest}.`;
+  const to = [...new Set(done.flatMap((one) => (one.type === 'send' ? one.to : [])))];
+  const said = { verb: predicateOf(world, done[0]!, false)[0], to };
+  return `${opening} ${did}, instead of ${actionsText(world, demanded, false, isDetailed, said)}.`;
 }
 
 /** Narrows a departure to the actions of its first type, if the correct node has some of that type too. */
@@ -119,7 +119,14 @@ function messageText(world: World, message: unknown, isDetailed = false): string
   return gist !== undefined ? `${title} (${gist})` : title === label ? `“${label}”` : title;
 }
 
-function actionsText(world: World, actions: readonly NodeAction[], isInflected: boolean, isDetailed: boolean): string {
+/** @param said the verb and the receivers that the sentence has named already */
+function actionsText(
+  world: World,
+  actions: readonly NodeAction[],
+  isInflected: boolean,
+  isDetailed: boolean,
+  said?: { readonly verb: string; readonly to: readonly NodeId[] },
+): string {
   const alike = new Map<string, { verb: string; rest: string; to: NodeId[] }>();
   for (const action of actions) {
     const [verb, rest] = predicateOf(world, action, isDetailed);
@@ -127,8 +134,8 @@ function actionsText(world: World, actions: readonly NodeAction[], isInflected: 
     alike.set(verb + rest, { verb, rest, to: action.type === 'send' ? [...to, action.to] : to });
   }
   const parts = [...alike.values()].slice(0, ACTIONS_MAX).map(({ verb, rest, to }, at, all) => {
-    const start = all[at - 1]?.verb === verb ? '' : `${verb}${isInflected ? 's' : ''} `;
-    const end = to.length === 0 || String(all[at + 1]?.to) === String(to) ? '' : ` to ${namesText(to)}`;
+    const start = (all[at - 1] ?? said)?.verb === verb ? '' : `${verb}${isInflected ? 's' : ''} `;
+    const end = to.length === 0 || String((all[at + 1] ?? said)?.to) === String(to) ? '' : ` to ${namesText(to)}`;
     return start + rest + end;
   });
   return listText(parts) + (alike.size > ACTIONS_MAX ? ', among others' : '');

@@ -1,3 +1,5 @@
+/** The only reader of a violation's stored text. Other code decides by the violation's `check`. */
+import { actorNamed, type NodeId } from '../actors.ts';
 import { plainText, type Rewordings } from '../plain-text.ts';
 
 const NO_ACTION = String.raw`, which is (?:not an? [A-Z]\w* step|no Phase\w+)`;
@@ -21,4 +23,9 @@ const SPECIFICATION: Rewordings = [
 /** Returns a violation's stored text as a clause in plain words, with the user's names. */
 export function violationText(text: string): string {
   return plainText(text, SPECIFICATION);
+}
+
+/** Returns the server with which a violation's stored text begins; otherwise `null`. */
+export function violatorIn(text: string): NodeId | null {
+  return actorNamed(/^n\d+/.exec(text)?.[0] ?? '');
 }

@@ -5,12 +5,16 @@ import type { ClientMessage } from '../messages/client-messages.ts';
 import { describeResult } from '../operation.ts';
 
 /** Names ascending slots: `entry 2`, `entries 2 and 3`, `entries 2 to 5 and 7`. */
-export function slotsText([one, many]: readonly [string, string], slots: readonly number[]): string {
+export function slotsText(
+  [one, many]: readonly [string, string],
+  slots: readonly number[],
+  idOf: (slot: number) => string = String,
+): string {
   const runs: number[][] = [];
   for (const slot of slots)
     if (runs.at(-1)?.at(-1) === slot - 1) runs.at(-1)!.push(slot);
     else runs.push([slot]);
-  const parts = runs.flatMap((run) => (run.length > 2 ? `${run[0]} to ${run.at(-1)}` : run.map(String)));
+  const parts = runs.flatMap((run) => (run.length > 2 ? `${idOf(run[0]!)} to ${idOf(run.at(-1)!)}` : run.map(idOf)));
   return `${slots.length === 1 ? one : many} ${listText(parts)}`;
 }
 

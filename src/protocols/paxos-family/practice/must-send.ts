@@ -1,5 +1,5 @@
 /** Which value must this proposer send? The run answers it (*Paxos Made Simple*, P2c). */
-import { nodeList } from '#protocols/kit/face/listing.ts';
+import { orList } from '#protocols/kit/face/listing.ts';
 import { rolledOrder, type PracticeOption, type PracticeQuestion, type QuestionKind } from '#protocols/kit/practice.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { majorityOf } from '#protocols/kit/votes/quorum.ts';
@@ -118,7 +118,7 @@ function correctionOf(value: string | null, asked: AskedSlot, quorum: readonly S
   if (vote === undefined) {
     const holders = nodesOf(acceptors.filter((one) => one.vote?.value === value));
     if (holders.length > 0)
-      return `A ${proposer} adopts only a vote that it hears of, and no promise came from ${nodeList(holders).replace(' and ', ' or ')}.`;
+      return `A ${proposer} adopts only a vote that it hears of, and no promise came from ${orList(holders.map(nameOf))}.`;
     if (value !== GAP_FILLER) return `${value} had votes only in another slot, and each slot is decided on its own.`;
     return isReported
       ? 'A no-op only fills a slot in which no vote is reported. A reported vote may be part of a majority.'

@@ -1,5 +1,5 @@
 /** Which values can still be chosen? Those that some majority makes a proposer send. */
-import { listText, nodeList } from '#protocols/kit/face/listing.ts';
+import { orList, nodeList } from '#protocols/kit/face/listing.ts';
 import {
   distinctFrom,
   type PracticeOption,
@@ -188,10 +188,6 @@ function optionFor(choice: Choice, values: readonly string[], { place, noun }: A
       `no new value can ${chosen}`,
     ],
   };
-}
-
-function orList(names: readonly string[]): string {
-  return listText(names).replace(' and ', ' or ');
 }
 
 /** Empty unless a majority holds one ballot's vote. */

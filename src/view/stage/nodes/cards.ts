@@ -16,7 +16,7 @@ import { islandText } from '../../model/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';
-import { fateOf, isMembershipChange, readable, slotWord, withoutClient } from '../../model/words.ts';
+import { bareCommand, fateOf, isMembershipChange, readable, slotWord } from '../../model/words.ts';
 import type { CardRow, CardRows, NodeCard } from './card.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { hasCrown } from './crown.ts';
@@ -282,9 +282,7 @@ function proposalFieldsOf(
 
 /** Returns a command's distinguishing part. A member list becomes `members`, since a truncated list would mislead. */
 function badgeText(world: World, value: string): string {
-  return isMembershipChange(world, value)
-    ? 'members'
-    : withoutClient(faceIn(world), value).replace(/^put (?=\S+ = )/, '');
+  return isMembershipChange(world, value) ? 'members' : bareCommand(faceIn(world), value);
 }
 
 function briefOf(world: World, value: string): string {

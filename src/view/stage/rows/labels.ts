@@ -6,6 +6,7 @@ import { graphemesOf } from '#util/graphemes.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { forgetsSessions } from '#protocols/log-service/broken-rules.ts';
 import { briefCommand, readable } from '../../model/words.ts';
+import { readCommand } from '#protocols/log-service/read-command.ts';
 
 /** No cell has room for more characters. */
 const LETTERS_MAX = 60;
@@ -22,13 +23,13 @@ export function labelOf(face: Face, value: string, inSlot: readonly string[]): s
 
 /** Returns `c1 ID 7` for a `begin` whose client has received its transaction ID; otherwise `null`. */
 export function answerLabel(world: World, value: string): string | null {
-  if (!value.endsWith(' begin')) return null;
+  const command = readCommand(value);
+  if (command.type !== 'operation' || command.operation.type !== 'begin') return null;
   // Where a retry takes effect again, the client's answer does not tell which copy gave that ID.
   if (forgetsSessions(world.mutant) && [...world.chosen.values()].filter((one) => one.value === value).length > 1)
     return null;
-  const number = Number(/#(\d+)/.exec(value)?.[1]);
   for (const { client, session, sequence, result } of world.operations.values()) {
-    if (sequence !== number || value !== `${nameOf(client)}.${session}#${sequence} begin`) continue;
+    if (client !== command.client || session !== command.session || sequence !== command.sequence) continue;
     const { transaction } = JSON.parse(result ?? '{}') as { readonly transaction?: number };
     return transaction === undefined ? null : `${nameOf(client)} ID ${transaction}`;
   }

@@ -35,7 +35,7 @@ function idsText({ open, servers, slotWords }: OutcomeContext, cells: readonly E
   });
   // Snapshots can replace every copy within the step.
   if (counters.length < cells.length) return slotsText(slotWords, slotsOf(cells));
-  const ids = slotsText(slotWords, counters).replace(/\d+/g, `(${cells[0]!.rank.round}, $&)`);
+  const ids = slotsText(slotWords, counters, (counter) => `(${cells[0]!.rank.round}, ${counter})`);
   return `${ids} at ${slotsText(['index', 'indexes'], slotsOf(cells))}`;
 }
 

@@ -91,20 +91,20 @@ function openRequestSentences({ step, view, open, reactions }: OutcomeContext): 
 function peerPredicates(context: OutcomeContext): Predicate[] {
   const { step, view, reactions, log } = context;
   const rejections = new Map<NodeId, Predicate>();
+  const rejected = new Map<NodeId, { readonly label: string; readonly from: NodeId }>();
   for (const reaction of step.type === 'ask-votes' || step.type === 'elect' ? [] : reactions) {
     const { node, input } = reaction;
-    const why = input && log.rejection(reaction);
-    if (why)
+    if (input === null) continue;
+    const [why, last] = [log.rejection(reaction), rejected.get(node)];
+    if (why) {
       rejections.set(
         node,
         conjugatedWithReason(node, 'reject', ` the ${input.label} of ${view.name(input.from)}`, why),
       );
+      rejected.set(node, input);
+    }
     // The leader has gone back far enough since.
-    else if (
-      input &&
-      reaction.sent.length > 0 &&
-      rejections.get(node)?.[1].includes(` ${input.label} of ${view.name(input.from)},`)
-    )
+    else if (reaction.sent.length > 0 && last?.label === input.label && last.from === input.from)
       rejections.delete(node);
   }
   if (step.type !== 'ask-votes' && step.type !== 'elect' && step.type !== 'replicate') return [...rejections.values()];
