@@ -1,5 +1,5 @@
 /** A time without a unit is in µs. These rules say when milliseconds or seconds were probably meant. */
-import { timeText } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 
 /** Below this, a bare number is unlikely to be meant as µs anywhere. */
 const BARE_TIME_US = 1000;

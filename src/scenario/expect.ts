@@ -16,7 +16,7 @@ import { isAboutLinearizability, type Expectation, type ExpectationSubject } fro
 import { Evidence, type EvidenceState } from './judge/evidence.ts';
 import { HistoryJudge } from './judge/history-verdict.ts';
 import { plural } from '#util/plural.ts';
-import { timeText } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { stepsToEnd, withProposedWrites } from './trace.ts';
 import { isAboutValues, strayHint, unplacedValues } from './stray-proposal.ts';

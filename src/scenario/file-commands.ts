@@ -22,13 +22,14 @@ import { withRole } from '#cluster/script/leader-placeholder.ts';
 import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
 import { STEP_LENGTH_MAX } from './trace/read-step.ts';
 import { CONDITION_LENGTH_MAX } from './conditions.ts';
-import { TIME_MAX_US, timeSchema, timeText } from './quantity.ts';
+import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#cluster/network/regions.ts';
 import { STOP_STANDS_ALONE } from '#cluster/execute/stop.ts';
 import { FieldError } from '#util/field-error.ts';
 import { shownNames } from '#util/names.ts';
 import { plural } from '#util/plural.ts';
+import { timeText } from '#util/format.ts';
 
 const ANY_SERVER = `a node from n1 to n${NODES_MAX}, such as "n1" or 1`;
 

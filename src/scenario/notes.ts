@@ -5,7 +5,8 @@ import { stepAtEnd, stepEntries } from '#cluster/world/place.ts';
 import { compareNotes, noteTexts, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { plural } from '#util/plural.ts';
-import { TIME_MAX_US, timeSchema, timeText } from './quantity.ts';
+import { TIME_MAX_US, timeSchema } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 
 export const notesSchema = z
   .array(

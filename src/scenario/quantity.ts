@@ -97,13 +97,6 @@ export function timeSchema(min: number, max: number, range: string) {
     .meta({ description: expected, definition: 'time' });
 }
 
-/** Formats µs so that `timeUs` reads them back exactly: `1.25 s`, `500 ms`, `350 µs`. */
-export function timeText(us: number): string {
-  if (us >= 1_000_000) return `${us / 1_000_000} s`;
-  if (us >= 1000) return `${us / 1000} ms`;
-  return us === 0 ? '0 s' : `${us} µs`;
-}
-
 /** Formats a share as `30 %`, or returns the number if no percentage is exact. */
 export function shareText(value: number): string | number {
   const text = `${Number((value * 100).toFixed(6))} %`;

@@ -19,8 +19,9 @@ import {
   type Region,
 } from '#cluster/network/regions.ts';
 import { nodeSchema } from './file-commands.ts';
-import { timeSchema, timeText } from './quantity.ts';
+import { timeSchema } from './quantity.ts';
 import type { Plain } from './units.ts';
+import { timeText } from '#util/format.ts';
 
 const presetNames = regionPresets.map(({ name }) => name) as [string, ...string[]];
 const roundTripSchema = timeSchema(0, ROUND_TRIP_MAX_US, 'from 0 to 1 min');

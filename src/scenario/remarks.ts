@@ -8,7 +8,7 @@ import type { Fault } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
 import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark } from './bare-times.ts';
-import { timeText } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 import { nodesOf, writtenIndex, type Scenario } from './schema.ts';
 import { fromUnits, isPlain, expandFaultShorthands, type Plain } from './units.ts';
 import { foundersOf } from '#cluster/setup/deployment.ts';

@@ -26,7 +26,7 @@ import {
   type ScenarioFields,
 } from './written-command.ts';
 import { namesIn, withNamedNodes } from './names.ts';
-import { timeText } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 import { SCENARIO_COMMANDS_MAX } from './schema.ts';
 import { traceIn } from './trace.ts';
 import { tracePrinter } from './trace/trace-printer.ts';

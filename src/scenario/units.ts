@@ -2,7 +2,8 @@ import type { FaultField, FieldValue } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { Setting } from '#protocols/kit/settings.ts';
-import { rangeEnds, rate, rateText, share, shareText, timeText, timeUs } from './quantity.ts';
+import { rangeEnds, rate, rateText, share, shareText, timeUs } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 
 export type Plain = { readonly [field: string]: unknown };
 

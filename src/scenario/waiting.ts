@@ -9,7 +9,7 @@ import { ENGINE_EXACT_CONDITIONS } from '#protocols/kit/engine.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { plural } from '#util/plural.ts';
-import { timeText } from './quantity.ts';
+import { timeText } from '#util/format.ts';
 
 const NAMED_MAX = 20;
 

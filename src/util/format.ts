@@ -11,6 +11,13 @@ export function latencyText(us: number): string {
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
+/** Formats µs without rounding, so that a scenario reads them back exactly: `1.25 s`, `500 ms`, `350 µs`. */
+export function timeText(us: number): string {
+  if (us >= 1_000_000) return `${us / 1_000_000} s`;
+  if (us >= 1000) return `${us / 1000} ms`;
+  return us === 0 ? '0 s' : `${us} µs`;
+}
+
 /** Formats every moment in the window, given in µs: `0:35.4`. It rounds down, as a clock does. */
 export function momentText(us: number, decimals = 1): string {
   const seconds = Math.floor(us / 1_000_000);
@@ -38,15 +45,13 @@ const QUOTE_OR_DURATION = new RegExp(
 );
 
 /**
- * Rewrites durations for the window, in the units of `latencyText`: `for 0.8 s` becomes `for 800 ms`. The terminal and
- * JSON keep their released wording. Nothing is rounded, since a field may be read back.
+ * Rewrites the durations of a sentence that JSON has released, for the window: `for 0.8 s` becomes `for 800 ms`. Word
+ * any other duration with `timeText` or `latencyText`.
  */
 export function withDurations(text: string): string {
   return text.replace(QUOTE_OR_DURATION, (whole, amount?: string, unit?: string) => {
     if (unit === undefined || unit === 'min' || Number(amount) === 0) return whole;
-    const us = Math.round(Number(amount) * UNITS_US[unit]!);
-    if (us < 1_000_000) return us < 1000 ? `${us} µs` : `${us / 1000} ms`;
-    return `${us / 1_000_000} s`;
+    return timeText(Math.round(Number(amount) * UNITS_US[unit]!));
   });
 }
 

@@ -3,7 +3,7 @@ import { withoutTrace } from '#protocols/program/exception.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { latencyText } from '#util/format.ts';
+import { latencyText, timeText } from '#util/format.ts';
 import { plural } from '#util/plural.ts';
 import { usesReleasedWording } from '#util/released-wording.ts';
 import type { LostSaves } from '../disk/saves.ts';
@@ -95,7 +95,8 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
     case 'mend':
       return `${usesReleasedWording() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
     case 'fault':
-      return `${nameOf(event.node)} ${faultClause(event)}`;
+      // JSON has released this sentence with its durations in seconds.
+      return `${nameOf(event.node)} ${faultClause(event, (us) => `${us / 1_000_000} s`)}`;
     case 'hold':
       return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
     case 'byHand':
@@ -112,8 +113,8 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
 }
 
 /** What follows the name of a node with a fault: `has a full disk`. */
-export function faultClause({ fault, settings }: EventOf<'fault'>): string {
-  return nodeFaultNamed(fault)?.describe(settings) ?? `has the fault ${fault}`;
+export function faultClause({ fault, settings }: EventOf<'fault'>, time = timeText): string {
+  return nodeFaultNamed(fault)?.describe(settings, time) ?? `has the fault ${fault}`;
 }
 
 /** The sentence without its details, for a mark on the timeline: `n2 restarted`. */
@@ -123,6 +124,8 @@ export function briefFaultSentence(event: Intervention): string {
       return nodeChanges.restarted(event.node);
     case 'crash':
       return event.point === 'orderly' ? nodeChanges.stopped(event.node) : nodeChanges.crashed(event.node, event.error);
+    case 'fault':
+      return `${nameOf(event.node)} ${faultClause(event)}`;
     case 'partition':
       return event.groups.length > 1
         ? `the network is partitioned into ${event.groups.length} groups`

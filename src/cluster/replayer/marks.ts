@@ -13,7 +13,6 @@ import { connected } from '../network/topology.ts';
 import { sameJson } from '#util/json.ts';
 import { bridgeText, briefFaultSentence, faultLabel } from '../events/fault-text.ts';
 import { settingChanges } from '../results/setting-changes.ts';
-import { withDurations } from '#util/format.ts';
 
 /** The mark of an event, if it has one; `world` is the world before it. */
 export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): TimelineMark | null {
@@ -84,7 +83,7 @@ export function markOf(protocol: AnyProtocol, world: World, event: RunEvent): Ti
       return mark(cuts ? 'cut' : 'heal', null, briefFaultSentence(event), faultLabel(event));
     }
     case 'fault':
-      return mark('fault', event.node, withDurations(briefFaultSentence(event)));
+      return mark('fault', event.node, briefFaultSentence(event));
     case 'network':
     case 'link': {
       const changes = settingChanges(world, event).map(({ text }) => text);

@@ -7,7 +7,6 @@ import { nodeFaultNamed } from '../network/faults/conditions.ts';
 import { directionKey, sameGroups, type Direction } from '../network/topology.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { sameJson } from '#util/json.ts';
-import { withDurations } from '#util/format.ts';
 import type { ActKind } from './period.ts';
 
 export interface Change {
@@ -109,7 +108,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
     case 'fault': {
       const fault = nodeFaultNamed(event.fault);
       const kind = fault?.active(event.settings) === false ? 'repair' : 'fault';
-      const text = withDurations(faultClause(event));
+      const text = faultClause(event);
       return [
         {
           key: `${event.fault} ${event.node}`,

@@ -12,7 +12,7 @@ import { actorNamed, idOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { wordKey } from '#cluster/step-syntax/vocabulary.ts';
 import { readCondition, type Occurrence } from '#scenario/conditions.ts';
 import { parseScenario, readScenarioSource, scenarioIn, type ReadScenario } from '#scenario/parse.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { isPlain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';

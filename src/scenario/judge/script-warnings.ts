@@ -4,7 +4,7 @@ import { afterEvent, placeText, type StepHistory } from '#cluster/world/place.ts
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
-import { timeText } from '../quantity.ts';
+import { timeText } from '#util/format.ts';
 import type { UnrunCommands } from '../waiting.ts';
 
 const GOAL_NOT_JUDGED = 'The goal of this challenge was not judged. To grade a saved run, use synod grade';

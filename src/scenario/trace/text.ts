@@ -16,7 +16,7 @@ import { withNames } from '#util/names.ts';
 import { bareNodeRemarks, withoutBareNodes } from '../bare-nodes.ts';
 import { commandsOf, fileCommandSchema } from '../file-commands.ts';
 import { withNamedNodes, withNodeIds } from '../names.ts';
-import { timeText } from '../quantity.ts';
+import { timeText } from '#util/format.ts';
 import { written } from '../written-command.ts';
 import { commentsIn, rowsOf } from './comments.ts';
 import { handLinesOf, skippedSteps, type HandLine } from './lines.ts';

@@ -1,5 +1,5 @@
 /** Finds the steps of a run that show something new, and says what their nodes did. */
-import { shownSentence, type LogRow } from '../text/log.ts';
+import { effectClause, shownSentence, type LogRow } from '../text/log.ts';
 import { isEffect, isNews } from '#cluster/events/news.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
@@ -43,7 +43,7 @@ export function nodeStepText(words: MessageWords, [first, ...effects]: StepRows)
   const { event } = first;
   if (!('node' in event)) return `${capital(shownSentence(protocol, first))}.`;
   const cause = causeOf(words, event.node, first);
-  const done = actionsOf(words, event.node, effects);
+  const done = actionsOf(words, effects);
   if (done.length === 0) return event.type === 'deliver' ? `${cause}, and sent nothing.` : `${cause}.`;
   return `${[cause, ...done.slice(0, -1)].join(', ')}, and ${done.at(-1)}.`;
 }
@@ -61,7 +61,7 @@ function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
     : `${name} got ${message} from ${nameOf(packet.from)}`;
 }
 
-function actionsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]): string[] {
+function actionsOf(words: MessageWords, effects: readonly LogRow[]): string[] {
   const { protocol, face } = words;
   const sent = new Map<string, NodeId[]>();
   const actions: string[] = [];
@@ -71,8 +71,14 @@ function actionsOf(words: MessageWords, node: NodeId, effects: readonly LogRow[]
     else if (event.type === 'chosen' || event.type === 'decided')
       actions.push(`learned that ${oneLine(face.readableValue?.(event.value) ?? event.value)} is ${face.words.chosen}`);
     else if (event.type === 'lead') actions.push(event.on ? 'became the leader' : 'stepped down');
-    else if (['note', 'apply', 'invoke', 'return', 'abandon'].includes(event.type))
-      actions.push(shownSentence(protocol, row).replace(`${nameOf(node)} `, ''));
+    else if (
+      event.type === 'note' ||
+      event.type === 'apply' ||
+      event.type === 'invoke' ||
+      event.type === 'return' ||
+      event.type === 'abandon'
+    )
+      actions.push(oneLine(effectClause(protocol, event)));
   }
   if (actions.length + sent.size === 0 && effects.some(({ event }) => event.type === 'save')) actions.push('saved it');
   return [...actions.slice(0, 2), ...[...sent].map(([text, nodes]) => `sent ${text} to ${nodeList(nodes)}`)];

@@ -167,7 +167,6 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow, stepNumber: number | nul
   const stored = face.isOpaque ? namedText : plainText;
   const isReleased = usesReleasedWording();
   const value = (text: string): string => (isReleased ? namedMembers(text) : readable(face, text));
-  const id = isReleased && 'sequence' in event ? ` (${event.session}#${event.sequence})` : '';
   switch (event.type) {
     case 'request':
       return `${event.client} asked ${nameOf(event.node)}: ${protocol.describeRequest(JSON.parse(event.body))}`;
@@ -202,22 +201,12 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow, stepNumber: number | nul
       );
     case 'decided':
       return `${nameOf(event.node)} ${face.isOpaque ? 'reported' : 'knows'} that "${value(event.value)}" is ${words.chosen} in ${slot} ${event.slot}`;
-    case 'apply':
-      return event.by === 'snapshot'
-        ? `${nameOf(event.node)} installed a snapshot up to ${slot} ${event.to}`
-        : `${nameOf(event.node)} applied ${event.from === event.to ? `${slot} ${event.to}` : `${slotWord(face, protocol, 2)} ${event.from} to ${event.to}`}`;
     case 'lead': {
       const where = isReleased ? rankPhrase(rank(event.rank), 'with') : inRank(face, event.rank);
       return `${nameOf(event.node)} ${event.on ? 'leads' : 'no longer leads'} ${where}`;
     }
     case 'members':
       return `${nameOf(event.node)} learned that from ${slot} ${event.slot} on the ${pluralOf(words.voter)} are ${nodeList(event.members)}`;
-    case 'invoke':
-      return `${nameOf(event.node)} requested${id}: ${describeOperation(JSON.parse(event.operation))}`;
-    case 'return':
-      return `${nameOf(event.node)} got a reply${id}: ${describeResult(JSON.parse(event.result))}`;
-    case 'abandon':
-      return `${nameOf(event.node)} gave up${id}: ${whyImpossible(protocol, event)}`;
     case 'label':
       return `${nameOf(event.node)} ${labelText(labelIn(event))}`;
     case 'quorums':
@@ -231,7 +220,11 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow, stepNumber: number | nul
     case 'retiring':
       return `${nameOf(event.node)} ${event.on ? 'is being removed' : 'stays'}: ${stored(event.text)}`;
     case 'note':
-      return `${nameOf(event.node)} ${noteText(protocol, event)}`;
+    case 'apply':
+    case 'invoke':
+    case 'return':
+    case 'abandon':
+      return `${nameOf(event.node)} ${effectClause(protocol, event)}`;
     case 'duplicate':
       return `the network duplicated ${sender(row.packet)} ${packetText(protocol, row.packet, true)}`;
     case 'lost':
@@ -263,6 +256,28 @@ function sentenceOf(protocol: AnyProtocol, row: LogRow, stepNumber: number | nul
       return `${nameOf(event.node)} ${event.value === null ? `dropped ${event.key} from memory` : `has in memory ${event.key} = ${JSON.stringify(event.value)}`}`;
     default:
       return faultSentence(event, row.lost);
+  }
+}
+
+type ToldEffect = Extract<RunEvent, { type: 'note' | 'apply' | 'invoke' | 'return' | 'abandon' }>;
+
+/** Returns what follows the node's name in the sentence of such an event. */
+export function effectClause(protocol: AnyProtocol, event: ToldEffect): string {
+  const id = usesReleasedWording() && 'sequence' in event ? ` (${event.session}#${event.sequence})` : '';
+  switch (event.type) {
+    case 'note':
+      return noteText(protocol, event);
+    case 'apply': {
+      const [slot, slots] = [1, 2].map((count) => slotWord(faceOf(protocol), protocol, count));
+      if (event.by === 'snapshot') return `installed a snapshot up to ${slot} ${event.to}`;
+      return `applied ${event.from === event.to ? `${slot} ${event.to}` : `${slots} ${event.from} to ${event.to}`}`;
+    }
+    case 'invoke':
+      return `requested${id}: ${describeOperation(JSON.parse(event.operation))}`;
+    case 'return':
+      return `got a reply${id}: ${describeResult(JSON.parse(event.result))}`;
+    case 'abandon':
+      return `gave up${id}: ${whyImpossible(protocol, event)}`;
   }
 }
 

@@ -12,7 +12,8 @@ import { Refusal } from '#util/refusal.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { conditionForms, readCondition } from '#scenario/conditions.ts';
 import { expectationForms, readExpectation } from '#scenario/expectations.ts';
-import { rate, rateText, share, shareText, timeText, timeUs } from '#scenario/quantity.ts';
+import { rate, rateText, share, shareText, timeUs } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 
 const TEXTS = 3000;
 const pieces = [

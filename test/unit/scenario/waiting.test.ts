@@ -5,7 +5,7 @@ import { replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { readCondition } from '#scenario/conditions.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { conditionText, unrunCommands } from '#scenario/waiting.ts';

@@ -116,8 +116,11 @@ export interface NodeFault extends FaultBase {
   /** The presets for the context menu. */
   readonly offers: readonly { readonly label: string; readonly settings: FaultSettings }[];
   active(settings: FaultSettings): boolean;
-  /** Returns a phrase to follow the node's name, such as `has a clock at half speed`. */
-  describe(settings: FaultSettings): string;
+  /**
+   * Returns a phrase to follow the node's name, such as `has a clock at half speed`.
+   * @param time formats a duration, given in µs
+   */
+  describe(settings: FaultSettings, time: (us: number) => string): string;
   apply(settings: FaultSettings, conditions: NodeConditions): void;
   /** Returns how long a one-off fault pauses the node after the command, µs. */
   freeze?(settings: FaultSettings): number;

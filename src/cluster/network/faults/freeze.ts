@@ -25,7 +25,7 @@ export const freeze: NodeFault = {
     { label: 'Freeze for 10 s', settings: { duration: 10_000_000 } },
   ],
   active: () => true,
-  describe: (settings) => `is frozen for ${(settings.duration as number) / 1_000_000} s`,
+  describe: (settings, time) => `is frozen for ${time(settings.duration as number)}`,
   apply() {},
   freeze: (settings) => settings.duration as number,
   swarm: (random) => ({ duration: nextInteger(random, 1000, 4_000_000) }),

@@ -26,7 +26,7 @@ export const slowDisk: NodeFault = {
     { label: 'Slow disk: 2 s per sync', settings: { sync: 2_000_000 } },
   ],
   active: ({ sync }) => (sync as number) > 0,
-  describe: (settings) => `has a disk that takes ${(settings.sync as number) / 1_000_000} s to sync`,
+  describe: (settings, time) => `has a disk that takes ${time(settings.sync as number)} to sync`,
   apply(settings, conditions) {
     conditions.diskDelay = settings.sync as number;
   },

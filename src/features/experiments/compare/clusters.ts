@@ -9,7 +9,7 @@ import { systemNamed } from '#protocols/systems.ts';
 import type { ComparedEntry } from '#scenario/compared.ts';
 import { clustersIn, entriesIn, scenarioFor, titlesOf, type ReadComparison } from '#scenario/comparison.ts';
 import { isComparison, readScenarioSource, scenarioIn } from '#scenario/parse.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { nodesOf, type Scenario } from '#scenario/schema.ts';
 import type { Plain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';

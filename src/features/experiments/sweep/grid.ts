@@ -4,7 +4,7 @@ import { foundersOf } from '#cluster/setup/deployment.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { quorumsIn } from '#protocols/kit/votes/quorum.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import type { SweepSpec, SweepValue } from '#scenario/sweep.ts';
 import { isPlain } from '#scenario/units.ts';
 import { sameJson } from '#util/json.ts';

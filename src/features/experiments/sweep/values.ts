@@ -1,7 +1,8 @@
 import type { Unit } from '#protocols/kit/settings.ts';
-import { rangeEnds, rate, rateText, share, timeText, timeUs } from '#scenario/quantity.ts';
+import { rangeEnds, rate, rateText, share, timeUs } from '#scenario/quantity.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName, parseDecimal, parseSwitch } from '#util/spelling.ts';
+import { timeText } from '#util/format.ts';
 
 export interface VariedValue {
   /** In the engine's units; for a range, the lower end. */

@@ -1,7 +1,7 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { sweepColumns } from '../compare/columns.ts';
 import type { SweepSetup, ExperimentOutput, ExperimentResults } from './contract.ts';
-import { TIME_MAX_US, timeText, timeUs } from '#scenario/quantity.ts';
+import { TIME_MAX_US, timeUs } from '#scenario/quantity.ts';
 import { withShown, type SweepSpec } from '#scenario/sweep.ts';
 import { sweepCsv, measuresWith } from '../sweep/csv.ts';
 import { gridOf, SweepError } from '../sweep/grid.ts';
@@ -14,6 +14,7 @@ import { sameJson } from '#util/json.ts';
 import type { BackgroundJob } from './background-job.ts';
 import type { Files } from '#session/files/files.ts';
 import type { OpenComparisonOptions } from './open-comparison.ts';
+import { timeText } from '#util/format.ts';
 
 export interface SweepStore {
   /** Returns the results so far, which may be none. */

@@ -12,7 +12,7 @@ import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import { GoalTracker } from './goal.ts';
 import { MoveCount } from './move-count.ts';

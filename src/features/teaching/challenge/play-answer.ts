@@ -6,7 +6,7 @@ import { namesRole } from '#cluster/script/leader-placeholder.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { lineText } from '#scenario/trace/text.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { ChallengeAnswer, AnswerLine } from './read-answer.ts';
 import type { ChallengeHeader } from './setup.ts';

@@ -9,7 +9,7 @@ import { CHALLENGE_SEED_DEFAULT } from '#scenario/challenge.ts';
 import type { Expectation } from '#scenario/expectations.ts';
 import { NOTHING_ANSWERED } from '#cluster/checks/linearizability/answered.ts';
 import { lineOf, readScenarioSource } from '#scenario/parse.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { writtenIndex, type Scenario } from '#scenario/schema.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { sameJson } from '#util/json.ts';

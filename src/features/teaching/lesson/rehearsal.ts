@@ -17,7 +17,7 @@ import type { RunPlace } from '#cluster/setup/run.ts';
 import { expectedOf } from '#scenario/expect.ts';
 import type { Expectation } from '#scenario/expectations.ts';
 import { ScenarioError } from '#scenario/parse.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import type { LessonStep, StepExpectations } from '#scenario/steps.ts';
 import { ExactJudge } from './exact-judge.ts';

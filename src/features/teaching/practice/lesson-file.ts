@@ -2,7 +2,7 @@
 import { Document, isScalar, visit } from 'yaml';
 import type { PracticeCommand, PracticeWay } from '#protocols/kit/practice.ts';
 import { idOf } from '#protocols/kit/protocol.ts';
-import { timeText } from '#scenario/quantity.ts';
+import { timeText } from '#util/format.ts';
 import type { PracticeSet, SetQuestion } from './set.ts';
 
 /** Slow enough to follow the packets, and the same for all, so that a way does not depend on the seed. */

@@ -8,6 +8,8 @@ import { quote } from './messages.ts';
 import { hostNotes, noteWriter } from '#protocols/kit/sentences/notes.ts';
 import { released } from '#protocols/kit/sentences/table.ts';
 import { count, countBefore, oneOf, optional, quoted, rank, stored } from '#protocols/kit/sentences/template.ts';
+import { formatBallot } from '../../paxos-family/ballot.ts';
+import { timeText } from '#util/format.ts';
 
 const [BALLOT, BY, REPORTED] = [rank('ballot'), rank('by'), rank('reported')];
 const [VALUE, WANTED, INSTANCE] = [quoted('value'), quoted('wanted'), count('instance')];
@@ -37,6 +39,10 @@ export const paxosNotes = {
     {
       older: {
         [ENGINE_REWORDED]: stored`gives up ${BALLOT}, overtaken by ${BY}; ${optional('waits ', PAUSE, 'tries again at once')} (instance ${INSTANCE})`,
+      },
+      words({ ballot, by, pauseMs, instance }, tense) {
+        const when = pauseMs === null ? 'at once' : `in ${timeText(pauseMs * 1000)}`;
+        return `${tense('gave', 'gives')} up ${formatBallot(ballot)}, overtaken by ${formatBallot(by)}; retries ${when} (instance ${instance})`;
       },
     },
   ),

@@ -1,14 +1,14 @@
 /** Words the lines of the log, for the window and the terminal alike. */
 import { lossIn, sentence, type LogRow } from '#view/text/log.ts';
 import type { Period } from '#cluster/results/period.ts';
-import { directionText, diskText } from '#cluster/events/fault-text.ts';
+import { briefFaultSentence, directionText, diskText } from '#cluster/events/fault-text.ts';
 import type { LossCause } from '#cluster/events/events.ts';
 import { settingTexts } from '#cluster/results/setting-changes.ts';
 import { tellViolations } from '#cluster/world/violations.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import type { Wording } from '#protocols/kit/face/narrator.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
-import { capital, latencyText, withDurations } from '#util/format.ts';
+import { capital, latencyText } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
 import type { LineRow, LogLine } from './line.ts';
@@ -90,10 +90,9 @@ export class LineWriter {
   /** Words an act from its event. The period's name does not fit if it covers several acts, and a comparison has none. */
   #actSentence(row: LogRow): string {
     const { event } = row;
-    // A crash's error can be a program's own text.
-    if (event.type === 'crash') return sentence(this.#protocol, row);
+    if (event.type === 'fault') return briefFaultSentence(event);
     if ((event.type !== 'network' && event.type !== 'link') || event.settings === null)
-      return withDurations(sentence(this.#protocol, row));
+      return sentence(this.#protocol, row);
     const subject = event.type === 'link' ? `the link ${directionText(event)}` : 'the network';
     return `${subject} now has ${listText(settingTexts(event.settings))}`;
   }

@@ -28,7 +28,7 @@ import { waitsForDisk } from '#cluster/disk/saves.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { plural } from '#util/plural.ts';
-import { withDurations } from '#util/format.ts';
+import { timeText } from '#util/format.ts';
 import type { Hidden } from '#scenario/step-show.ts';
 import { introducedCard } from '../introduced.ts';
 
@@ -156,7 +156,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
         const unsafe = Boolean(fault.unsafe) && !withholds;
         return {
           badge: badgeOf(fault, settings),
-          text: withVerdict(withDurations(fault.describe(settings)), unsafe),
+          text: withVerdict(fault.describe(settings, timeText), unsafe),
           unsafe,
         };
       }),

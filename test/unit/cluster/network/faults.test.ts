@@ -6,6 +6,7 @@ import { completeSettings, SettingsError } from '#cluster/network/faults/fields.
 import { cutFaults, faults, linkFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { createRandom } from '#util/random.ts';
+import { timeText } from '#util/format.ts';
 
 const guide = readFileSync(new URL('../../../../docs/reference/faults.md', import.meta.url), 'utf8');
 
@@ -83,7 +84,7 @@ describe('node faults', () => {
     const fault = nodeFaultNamed('freeze')!;
     const settings = completeFault(fault, { duration: 2_500_000 });
     expect(fault.freeze!(settings)).toBe(2_500_000);
-    expect(fault.describe(settings)).toBe('is frozen for 2.5 s');
+    expect(fault.describe(settings, timeText)).toBe('is frozen for 2.5 s');
     expect(conditionsOf({ freeze: settings })).toEqual(healthyConditions());
     expect(nodeFaults.filter(({ freeze }) => freeze !== undefined)).toEqual([fault]);
   });
@@ -95,9 +96,9 @@ describe('node faults', () => {
       for (const { label, settings } of fault.offers) {
         expect(fault.active(completeFault(fault, settings))).toBe(true);
         expect(label).toMatch(/^[A-Z]/);
-        expect(fault.describe(completeFault(fault, settings))).toMatch(/^(has|is) .*[^.]$/);
+        expect(fault.describe(completeFault(fault, settings), timeText)).toMatch(/^(has|is) .*[^.]$/);
       }
-      expect(fault.describe(defaultsOf(fault))).toMatch(/^(has|is) /);
+      expect(fault.describe(defaultsOf(fault), timeText)).toMatch(/^(has|is) /);
     }
     expect(new Set(nodeFaults.map(({ letter }) => letter)).size).toBe(nodeFaults.length);
     expect(nodeFaults.filter(({ unsafe }) => unsafe).map(({ name }) => name)).toEqual(['lying-disk']);
