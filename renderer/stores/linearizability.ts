@@ -11,7 +11,6 @@ import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { layOut, type HistoryPicture } from '#view/history/layout.ts';
 import type { IpcResult } from '#session/contract/contract.ts';
-import { withMoments } from '#util/format.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useTimeline } from './timeline.ts';
 import { useShownLesson } from './shown-lesson.ts';
@@ -166,12 +165,7 @@ export const useLinearizability = defineStore('linearizability', () => {
       head = told.head;
       picture.value = markRaw(layOut({ calls }, faults, told.at));
     }
-    const { incident = null } = told;
-    timeline.incident = incident && {
-      ...incident,
-      headline: withMoments(incident.headline),
-      steps: incident.steps.map((step) => ({ ...step, text: withMoments(step.text) })),
-    };
+    timeline.incident = told.incident ?? null;
     if (seq > 0) presentFailure();
     if (alarm.value) reportViolation();
   }

@@ -11,7 +11,6 @@ import { readEvents } from '#cluster/events/packed-events.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
-import { withMoments } from '#util/format.ts';
 import { hostHas } from '../lib/host.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
@@ -53,7 +52,7 @@ export const useTimeline = defineStore('timeline', () => {
     return judged.value.map((one): DatedExpectation =>
       one.since > at || (one.seq ?? 0) > seq
         ? { text: one.text, since: one.since, state: 'open', why: '', ...(one.rule && { rule: one.rule }) }
-        : { ...one, why: withMoments(one.why), ...(one.warning && { warning: withMoments(one.warning) }) },
+        : one,
     );
   });
   /** The event count at which each conditional command of the script ran. */

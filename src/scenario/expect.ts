@@ -116,6 +116,7 @@ export class ExpectationJudge {
   private isConcluded = false;
   private readonly hintAt: (event: RunEvent) => string | null;
   private hint: string | null;
+  private readonly moment: (us: number) => string;
   /** Finds the violations that a released engine left out; `null` if there are none, or no expectation needs them. */
   private readonly recheck: Recheck | null;
   /** The violations so far, by `violationKey`; kept only with `recheck`. */
@@ -123,12 +124,17 @@ export class ExpectationJudge {
   /** The checks that a program's reports allowed; `null` if unknown, since the events do not show them. */
   reportChecks: readonly string[] | null = null;
 
-  /** @param from a result of `save` for the same expectations */
+  /**
+   * @param from a result of `save` for the same expectations
+   * @param moment formats the moments in verdicts
+   */
   constructor(
     { list, until, run, start, finalStep = Infinity, unplaced }: Expected,
     protocol: AnyProtocol,
     from?: JudgeState,
+    moment = timeText,
   ) {
+    this.moment = moment;
     // A trace without `until` has no end of its own: the user may add steps, or let it run.
     this.until = finalStep < Infinity && until === TRACE_UNTIL ? Infinity : until;
     this.now = from?.place.at ?? 0;
@@ -334,8 +340,12 @@ export class ExpectationJudge {
     const { min, max } = boundsOf(subject);
     if (max !== null && one.occurred > max) {
       const allowed = max === 1 ? 'once' : `${max} times`;
-      this.decide(one, 'broken', max === 0 ? happened(one) : `${happened(one)}, more than ${allowed}`);
-    } else if (max === null && one.occurred >= min) this.decide(one, 'met', happened(one));
+      this.decide(
+        one,
+        'broken',
+        max === 0 ? happened(one, this.moment) : `${happened(one, this.moment)}, more than ${allowed}`,
+      );
+    } else if (max === null && one.occurred >= min) this.decide(one, 'met', happened(one, this.moment));
     if (one.state !== 'open') one.since = event.at;
   }
 
@@ -355,10 +365,10 @@ export class ExpectationJudge {
     const found = this.evidence.weigh(expectation, occurred);
     const closes = Math.min(end, opensAt + (within ?? Infinity));
     if (found.lack !== undefined)
-      return { warning: `${closes < end ? `ends at ${timeText(closes)}, and up to then ` : ''}${found.lack}` };
-    const watched = roundedTime(closes - opensAt);
+      return { warning: `${closes < end ? `ends at ${this.moment(closes)}, and up to then ` : ''}${found.lack}` };
+    const watched = timeText(rounded(closes - opensAt));
     if (within === null ? this.until < Infinity && this.until - 1 > end : opensAt + within > end) {
-      const ending = this.isByHand ? 'By hand, where no time passes' : `at ${timeText(end)}`;
+      const ending = this.isByHand ? 'By hand, where no time passes' : `at ${this.moment(end)}`;
       return { warning: `was watched for only ${watched}, because the ${this.start ? 'step' : 'run'} ends ${ending}` };
     }
     if (basis !== undefined) return { restsOn: basis };
@@ -401,7 +411,7 @@ export class ExpectationJudge {
     const end =
       this.isByHand || until === TRACE_UNTIL
         ? 'the last step'
-        : timeText(one.deadline === until - 1 || one.deadline === null ? until : one.deadline);
+        : this.moment(one.deadline === until - 1 || one.deadline === null ? until : one.deadline);
     if (one.deadline === null) {
       const seen = after!.count > 1 ? ` (${one.anchors} of ${after!.count} times)` : '';
       this.decide(one, 'broken', `the condition after "after" had not come true by ${end}${seen}`);
@@ -409,7 +419,7 @@ export class ExpectationJudge {
       this.decide(
         one,
         'met',
-        one.occurred === 0 ? `it did not happen${within === null ? '' : ` by ${end}`}` : happened(one),
+        one.occurred === 0 ? `it did not happen${within === null ? '' : ` by ${end}`}` : happened(one, this.moment),
       );
     } else {
       const times = min > 1 ? `it had happened only ${one.occurred} of ${min} times` : 'it had not happened';
@@ -503,14 +513,14 @@ function boundsOf(subject: ExpectationSubject): { readonly min: number; readonly
   return subject.type === 'occurs' ? subject : { min: 1, max: null };
 }
 
-function happened({ occurred, lastAt, lastStep }: ExpectationCase): string {
-  const at = lastStep > 0 ? `in step ${lastStep}` : `at ${roundedTime(lastAt)}`;
+function happened({ occurred, lastAt, lastStep }: ExpectationCase, moment: (us: number) => string): string {
+  const at = lastStep > 0 ? `in step ${lastStep}` : `at ${moment(rounded(lastAt))}`;
   return occurred === 1 ? `it happened ${at}` : `it happened for the ${ordinal(occurred)} time ${at}`;
 }
 
 /** Rounds to the millisecond, as the displayed clock does. */
-function roundedTime(us: number): string {
-  return timeText(us < 1000 ? us : Math.round(us / 1000) * 1000);
+function rounded(us: number): number {
+  return us < 1000 ? us : Math.round(us / 1000) * 1000;
 }
 
 function ordinal(count: number): string {

@@ -10,7 +10,7 @@ import { historyBefore, HistoryRecorder } from '../checks/linearizability/histor
 import type { Linearization } from '../checks/linearizability/linearization.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunPlace } from '../setup/run.ts';
-import { withDurations } from '#util/format.ts';
+import { momentText, withDurations } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */
 const FAULTS_MAX = 10_000;
@@ -34,7 +34,7 @@ export class ClientHistoryChecker {
 
   /** @param isProgram only a user's program gets incidents: built-in protocols have checks that explain more */
   constructor(isProgram = false) {
-    this.#trail = isProgram ? new Trail() : null;
+    this.#trail = isProgram ? new Trail((us) => momentText(us, 3)) : null;
   }
 
   take(event: RunEvent): void {

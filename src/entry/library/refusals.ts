@@ -41,10 +41,10 @@ function isFileError(error: unknown) {
   return error instanceof ScenarioError || error instanceof RunFileError || error instanceof HistoryFileError;
 }
 
-/** Rewrites `--first-name` as `firstName`. */
+/** Translates the syntax of the command line: `--first-name` into `firstName`, and the operand `FILE`. */
 function withOptionNames(message: string): string {
   return message
-    .replace(' with FILE:', ' with a scenario:')
+    .replace(/(?<= )FILE(?=:)/, 'a scenario')
     .replace(/(?<=^| )--([a-z-]+)/g, (_, flag: string) =>
       flag.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()),
     );

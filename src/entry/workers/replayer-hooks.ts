@@ -1,9 +1,13 @@
 import type { ReplayerHooks } from '#cluster/replayer/replayer.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
+import { momentText } from '#util/format.ts';
 
 export const replayerHooks: ReplayerHooks = {
   protocolOf,
+  // These verdicts are for the window, which shows moments as its clock does.
   watch: (expected, protocol, from) =>
-    new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined),
+    new ExpectationJudge(expected as Expected, protocol, from as JudgeState | undefined, (us) =>
+      momentText(us, us % 100_000 === 0 ? 1 : 3),
+    ),
 };

@@ -36,7 +36,7 @@ export interface ReadTrace {
   readonly warnings: readonly LineProblem[];
 }
 
-export function tooManyStepsText(count: number): string {
+function tooManyStepsText(count: number): string {
   const [most, given] = [TRACE_STEPS_MAX, count].map((number) => number.toLocaleString('en'));
   return `a trace has at most ${most} steps, and this one has ${given}`;
 }

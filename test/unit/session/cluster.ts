@@ -11,7 +11,7 @@ import { finish } from '#cluster/inline/replay.ts';
 import { InlineCluster, type InlineOptions } from '#cluster/inline/inline.ts';
 import type { SessionProgress } from '#session/files/session-journal.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
+import { replayerHooks } from '#entry/workers/replayer-hooks.ts';
 import type { Journal } from '#session/files/autosave.ts';
 import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from '#session/run/handles.ts';
 import type { Files } from '#session/files/files.ts';
@@ -185,7 +185,7 @@ export class TestReplayer implements ReplayerHandle {
   lagging = false;
   readonly #replayer = new InlineReplayer({
     protocolOf,
-    watch: (expected, protocol, from) => new ExpectationJudge(expected as Expected, protocol, from as JudgeState),
+    watch: replayerHooks.watch,
   });
   readonly #failures: (Error | null)[];
   #port: MessagePort | null = null;

@@ -4,7 +4,7 @@ import { requestTypes } from '#protocols/program/lin-kv.ts';
 import { plural } from '#util/plural.ts';
 import { countAnswers } from '../linearizability/answered.ts';
 import type { Call } from '../linearizability/history.ts';
-import { secondsText, type Incident } from './incident.ts';
+import type { Incident } from './incident.ts';
 import type { Trail } from './trail.ts';
 import { stepOf, type KeyCall } from './wrong-reply.ts';
 
@@ -50,12 +50,12 @@ export function stoppageIn(
   const later = calls.filter(({ at }) => at!.invoked >= since);
   if (end.at - since < silence || later.length < TRIES_MIN) return null;
   const when = healedAt === 0 ? '' : ', after every fault had ended';
-  const text = `From ${secondsText(since)} to ${secondsText(end.at)}${when}, ${outcomesText(later)}`;
+  const text = `From ${trail.moment(since)} to ${trail.moment(end.at)}${when}, ${outcomesText(later)}`;
   return {
     kind: 'no-service',
     seq: last?.returned ?? later[0]!.invoked,
     at: last ? stoppedAt : later[0]!.at!.invoked,
-    headline: last ? `Service stopped at ${secondsText(stoppedAt)}` : 'No operation succeeded',
+    headline: last ? `Service stopped at ${trail.moment(stoppedAt)}` : 'No operation succeeded',
     steps: [
       ...(last ? [stepOf(last, trail)] : []),
       ...trail.stepsBetween(stoppedAt, end.seq),

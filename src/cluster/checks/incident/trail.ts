@@ -9,6 +9,7 @@ import { secondsText, type IncidentStep } from './incident.ts';
 const KEPT_MAX = 2 * CALLS_MAX;
 const STEPS_MAX = 5;
 
+type MomentText = (us: number) => string;
 type Change = FaultEvent | Extract<RunEvent, { type: 'lead' }>;
 
 export class Trail {
@@ -17,6 +18,12 @@ export class Trail {
   readonly #repliers = new Map<number, NodeId>();
   #lastSender: NodeId | undefined;
   #changes: Change[] = [];
+  /** Formats the moments of the incidents that are told from this trail. */
+  readonly moment: MomentText;
+
+  constructor(moment = secondsText) {
+    this.moment = moment;
+  }
 
   take(event: RunEvent): void {
     if (this.#senders.size + this.#changes.length >= KEPT_MAX) return;
@@ -48,13 +55,13 @@ export class Trail {
     const recent = this.#changes.filter((event) => event.at >= from && event.seq < seq);
     const faults = this.#faults(seq).flatMap((span) => {
       if ((span.to ?? Infinity) <= Math.max(from, span.from) || (span.kind === 'down' && span.to !== null)) return [];
-      return [stepOfSpan(span)];
+      return [stepOfSpan(span, this.moment)];
     });
     const leaders = recent.flatMap((event) =>
-      event.type === 'lead' && event.on ? [stepOf(event, `${nameOf(event.node)} became leader`)] : [],
+      event.type === 'lead' && event.on ? [stepOf(event, `${nameOf(event.node)} became leader`, this.moment)] : [],
     );
     // Restarts are kept first, because they explain the most.
-    const kept = [...faults, ...leaders.slice(-2), ...restartsIn(recent).slice(-3)].slice(-STEPS_MAX);
+    const kept = [...faults, ...leaders.slice(-2), ...restartsIn(recent, this.moment).slice(-3)].slice(-STEPS_MAX);
     return kept.sort((a, b) => a.seq - b.seq);
   }
 
@@ -63,19 +70,19 @@ export class Trail {
   }
 }
 
-export function spanText(from: number, to: number | null, what: string): string {
-  return `From ${secondsText(from)} ${to === null ? 'on' : `to ${secondsText(to)}`}: ${what}.`;
+export function spanText(from: number, to: number | null, what: string, moment = secondsText): string {
+  return `From ${moment(from)} ${to === null ? 'on' : `to ${moment(to)}`}: ${what}.`;
 }
 
-export function stepOfSpan({ seq, from, to, kind, text }: FaultSpan): IncidentStep {
-  return { seq, at: from, text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text) };
+export function stepOfSpan({ seq, from, to, kind, text }: FaultSpan, moment = secondsText): IncidentStep {
+  return { seq, at: from, text: spanText(from, to, kind === 'partition' ? `partition ${text}` : text, moment) };
 }
 
-function stepOf({ seq, at }: RunEvent, what: string): IncidentStep {
-  return { seq, at, text: `${what} at ${secondsText(at)}.` };
+function stepOf({ seq, at }: RunEvent, what: string, moment: MomentText): IncidentStep {
+  return { seq, at, text: `${what} at ${moment(at)}.` };
 }
 
-export function restartsIn(changes: readonly Change[]): IncidentStep[] {
+export function restartsIn(changes: readonly Change[], moment = secondsText): IncidentStep[] {
   const together = new Map<string, Extract<Change, { type: 'start' }>[]>();
   for (const event of changes) {
     if (event.type !== 'start' || event.disk === 'new') continue;
@@ -85,6 +92,6 @@ export function restartsIn(changes: readonly Change[]): IncidentStep[] {
   return [...together.values()].map((starts) => {
     const { disk } = starts[0]!;
     const how = disk === 'kept' ? '' : ` with ${disk === 'erased' ? 'an erased' : 'a damaged'} disk`;
-    return stepOf(starts[0]!, `${starts.map(({ node }) => nameOf(node)).join(', ')} restarted${how}`);
+    return stepOf(starts[0]!, `${starts.map(({ node }) => nameOf(node)).join(', ')} restarted${how}`, moment);
   });
 }

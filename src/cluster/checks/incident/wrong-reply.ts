@@ -7,7 +7,7 @@ import { blameSteps } from '../linearizability/blame.ts';
 import { toEnd, type LinearizabilityFailure } from '../linearizability/check.ts';
 import { historyBefore, type Call } from '../linearizability/history.ts';
 import { failedToSwap, tookNoEffect } from '../linearizability/model.ts';
-import { secondsText, type Incident, type IncidentStep } from './incident.ts';
+import type { Incident, IncidentStep } from './incident.ts';
 import type { Trail } from './trail.ts';
 
 export type KeyCall = Call & { readonly operation: { readonly type: 'get' | 'put' | 'cas' } };
@@ -102,7 +102,7 @@ function requestText({ client, operation }: KeyCall): string {
 export function stepOf(call: KeyCall, trail: Trail): IncidentStep {
   const { result, invoked, returned } = call;
   const at = call.at!.returned ?? call.at!.invoked;
-  const [request, server, time] = [requestText(call), replierOf(call, trail), secondsText(at)];
+  const [request, server, time] = [requestText(call), replierOf(call, trail), trail.moment(at)];
   if (result === null) return { seq: invoked, at, text: `${request} was sent at ${time}; its outcome was unknown.` };
   const step = (text: string): IncidentStep => ({ seq: returned, at, text });
   if ('why' in result) return step(`${request} was refused by ${server} at ${time}: ${result.why}.`);

@@ -60,4 +60,9 @@ it('an expectation about one check is shown by the rule of that check, however i
     `open: this rule is broken within 1 s after “n1 crashes”: ${meaning}`,
     'open: red chosen',
   ]);
+
+  await play(on, 3_000_000);
+  on.bridge.flushTimeline();
+  await flushThrottled();
+  expect(on.timeline.expectations.at(-1)!.why).toBe('it had not happened by 0:03.0');
 });

@@ -14,7 +14,11 @@ export function faultSteps(recording: FindingRecording, isBrief?: boolean): Inci
   const events = recording.events.filter(isFaultEvent).filter((one) => one.type !== 'crash' || one.error === '');
   const spans = faultsOf(events, Infinity).filter(({ from, to }) => from !== to);
   return [
-    ...folded([...spans.map(stepOfSpan), ...restartsIn(events), ...linkSteps(recording)], 'fault', isBrief),
+    ...folded(
+      [...spans.map((span) => stepOfSpan(span)), ...restartsIn(events), ...linkSteps(recording)],
+      'fault',
+      isBrief,
+    ),
     ...folded(packetSteps(recording), 'message fault', isBrief),
   ];
 }
