@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { createClusterApp } from '#renderer/features/experiments/cluster-app.ts';
+import { clusterBridge, NEEDS_SINGLE_RUN } from '#renderer/features/experiments/cluster-bridge.ts';
 import { InlineBridge } from '../../support/harness.ts';
 import { clear, scene, settled } from '../../support/mounting.ts';
 
@@ -52,4 +53,10 @@ test('a key press acts on the stage that is not covered, even if the stores of a
   }
   expect(raft.bridge.commands).toMatchObject([{ type: 'partition' }, { type: 'add' }]);
   expect([paxos.bridge.commands, bridge.commands]).toEqual([[], []]);
+});
+
+test('a request that needs a single run is refused with the topic that its pane turns into a hint', async () => {
+  const { run, ui, bridge } = await scene();
+  await run.withErrorToast('Undo', clusterBridge(bridge, 0, {} as never).request('session:undo'));
+  expect(ui.toasts).toMatchObject([{ tone: 'refused', topic: NEEDS_SINGLE_RUN }]);
 });

@@ -31,6 +31,20 @@ it('five seconds without a success are a lack of service, and less is not', () =
   ]);
 });
 
+it('an incident has the format of moments that its trail was given', () => {
+  const history = [...calls('put', true, SECOND), ...calls('put', false, ...fiveFrom(SECOND))];
+  const { headline, steps } = noServiceIn(history, new Trail((us) => `<${us / SECOND}>`), {
+    at: 6 * SECOND,
+    seq: 6 * SECOND,
+  })!;
+  expect([headline, ...steps.map(({ text }) => text)].join().match(/<\d>|\d s\b/g)).toEqual([
+    '<1>',
+    '<1>',
+    '<1>',
+    '<6>',
+  ]);
+});
+
 it('a silence counts only from the end of the last fault', () => {
   const trail = new Trail();
   trail.take({ type: 'crash', node: 1, point: 'now', error: '', at: 1, seq: 1 } satisfies RunEvent);
