@@ -1,22 +1,23 @@
 /** Picks the checkpoints from which a question about a slot's future starts. */
-import type { AnyProtocol } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { SchedulerState } from '../scheduler/scheduler-state.ts';
 import type { Run, RunPlace } from '../setup/run.ts';
+import { canFailChecks } from '../world/assumptions.ts';
 import { chosenValues } from '../world/credits.ts';
-import type { World } from '../world/world.ts';
+import { createNodeDisk } from '../world/node-disk.ts';
+import type { NodeWorld, World } from '../world/world.ts';
+import { choicesIn, eventsAbout, hasAllChoices, isOpen, type SlotHistory } from './slot-history.ts';
 
-/** Beyond this many slots above a gap, the gap counts as begun, which only makes a question about it start earlier. */
-const SCATTERED_MAX = 64;
+/** The search for a decision point goes back from the deciding vote, and rarely by more events than this. */
+const LOOK_BACK_EVENTS = 300;
 
-/** Includes every slot that was asked for, saved or decided so far. Immutable, because checkpoints share it. */
-export interface BegunSlots {
-  readonly upTo: number;
-  /** Ascending, and above `upTo + 1`. */
-  readonly scattered: readonly number[];
+export interface SlotQuestion {
+  /** `explore` is the forecast after a violation, which checks only that no two values are chosen. */
+  readonly type: 'outlook' | 'decision' | 'adversary' | 'explore';
+  /** For `explore`, 0 is the first slot that no node knows to be decided. */
+  readonly slot: number;
 }
-
-export const NO_SLOTS: BegunSlots = { upTo: 0, scattered: [] };
 
 export interface RunCheckpoint extends RunPlace {
   /** A `ClusterCheckpoint`, whose type the window's contracts cannot import. */
@@ -25,9 +26,13 @@ export interface RunCheckpoint extends RunPlace {
   readonly world: World;
 }
 
+export interface HistoryCheckpoint extends RunCheckpoint {
+  readonly history: SlotHistory;
+}
+
 export interface SlotCheckpoint extends RunCheckpoint {
-  /** Whether all events about the slot in question come after this checkpoint. */
-  readonly isBeforeSlot: boolean;
+  /** The earlier events that the question's search reads; null if they are not kept. */
+  readonly past: readonly RunEvent[] | null;
 }
 
 /** Whether a replay up to `end` can start from a checkpoint of the same run. Commands need not add events. */
@@ -37,61 +42,83 @@ export function startsReplayTo({ at, seq, cluster }: RunCheckpoint, journal: Run
 }
 
 /**
- * Returns the last checkpoint before the slot was begun, and the last of all, oldest first.
- * @param checkpoints those up to the moment in question, oldest first
+ * Returns the last checkpoint, and those before it that the question's search needs, oldest first.
+ * @param all checkpoints of the run, oldest first
  */
-export function checkpointsForSlot(
-  checkpoints: readonly (RunCheckpoint & { readonly begun: BegunSlots })[],
-  slot: number,
+export function checkpointsFor(
+  all: readonly HistoryCheckpoint[],
+  run: Run,
+  end: RunPlace,
+  question: SlotQuestion,
 ): SlotCheckpoint[] {
-  const before = checkpoints.findLast(({ begun }) => !isBegun(begun, slot));
-  return [...new Set([before, checkpoints.at(-1)])].flatMap((one) => {
-    if (one === undefined || one.seq === 0) return [];
-    const { at, seq, cluster, world } = one;
-    return { at, seq, cluster, world: { ...world, attempts: null }, isBeforeSlot: one === before };
-  });
+  const usable = all.filter((one) => one.seq > 0 && startsReplayTo(one, run.journal, end));
+  const last = usable.at(-1);
+  if (last === undefined) return [];
+  const isFinal = question.type === 'outlook' && isFinalAt(last, end, question.slot);
+  const starts = isFinal ? [] : startsOfSearch(usable, question);
+  // The state of the checks is most of what the job's thread would have to copy.
+  const isChecked = !isFinal && (last.world.breach !== null || canFailChecks(run));
+  return usable
+    .filter((one) => one === last || starts.includes(one))
+    .map((one) => ({
+      at: one.at,
+      seq: one.seq,
+      cluster: isChecked
+        ? one.cluster
+        : { ...one.cluster, scheduler: { ...one.cluster.scheduler, monitor: undefined } },
+      world: worldFor(one.world, question.slot),
+      past: starts.includes(one) ? pastOf(one, question) : null,
+    }));
 }
 
-/**
- * A slot that is decided in a run within its safety assumptions cannot change, so that answer plays no future. It needs
- * only the checkpoint at `end`, without the state of the checks, which is most of what a thread would have to copy.
- */
-export function trimmedIfFinal(checkpoints: SlotCheckpoint[], end: RunPlace, slot: number): SlotCheckpoint[] {
-  const last = checkpoints.at(-1);
-  // By hand and at time 0, a replay goes on to finish the step.
-  if (last?.seq !== end.seq || last.at === 0 || last.world.byHand || last.world.breach !== null) return checkpoints;
-  const chosen = last.world.chosen.get(slot);
-  if (chosen === undefined || chosenValues(chosen).length !== 1) return checkpoints;
-  const { cluster } = last;
-  return [{ ...last, cluster: { ...cluster, scheduler: { ...cluster.scheduler, monitor: undefined } } }];
-}
-
-export function begunAfter(begun: BegunSlots, event: RunEvent, { votes, propose }: AnyProtocol): BegunSlots {
-  const add = (slot: number): void => {
-    // In a log, an entry also bears on all earlier slots.
-    if (!isBegun(begun, slot)) begun = votes?.log ? { upTo: slot, scattered: [] } : withSlot(begun, slot);
+/** Leaves out what is only drawn, and the decisions in earlier slots, which every tried restart would learn again. */
+function worldFor(world: World, slot: number): World {
+  // Without votes to count, the world's copy of a disk only serves to draw a node that is down.
+  const disks = world.votes !== null;
+  const undrawn = (node: NodeWorld) => ({ ...node, view: null, storage: disks ? node.storage : createNodeDisk() });
+  return {
+    ...world,
+    disks,
+    attempts: null,
+    nodes: new Map([...world.nodes].map(([id, node]) => [id, undrawn(node)])),
+    chosen: new Map([...world.chosen].filter(([other]) => other >= slot)),
+    forgottenUpTo: Math.max(world.forgottenUpTo, slot - 1),
   };
-  if (event.type === 'chosen' || event.type === 'decided') add(event.slot);
-  else if (event.type === 'request' && propose !== null) {
-    const body = JSON.parse(event.body) as { readonly [field: string]: unknown };
-    // Each protocol has its own name for a request's slot.
-    for (const [field, value] of Object.entries(propose(-1, '') as object))
-      if (value === -1 && typeof body[field] === 'number') add(body[field]);
-  } else if ((event.type === 'save' || event.type === 'given') && votes !== undefined)
-    for (const record of event.records) {
-      add(votes.slotOf(record));
-      if (record.value !== null) add(votes.log?.historyOf?.(record)?.slot ?? 0);
-    }
-  return begun;
 }
 
-function isBegun({ upTo, scattered }: BegunSlots, slot: number): boolean {
-  return slot <= upTo || scattered.includes(slot);
+/** A slot that is decided in a run within its safety assumptions cannot change, so that answer plays no future. */
+function isFinalAt({ at, seq, world }: RunCheckpoint, end: RunPlace, slot: number): boolean {
+  // By hand and at time 0, a replay goes on to finish the step.
+  if (seq !== end.seq || at === 0 || world.byHand || world.breach !== null) return false;
+  const chosen = world.chosen.get(slot);
+  return chosen !== undefined && chosenValues(chosen).length === 1;
 }
 
-function withSlot(begun: BegunSlots, slot: number): BegunSlots {
-  const scattered = [...begun.scattered, slot].sort((a, b) => a - b);
-  let { upTo } = begun;
-  while (scattered[0] === upTo + 1 || scattered.length > SCATTERED_MAX) upTo = scattered.shift()!;
-  return { upTo, scattered };
+function startsOfSearch(all: readonly HistoryCheckpoint[], { type, slot }: SlotQuestion) {
+  const last = all.at(-1)!;
+  if (type === 'explore') {
+    if (last.world.votes?.log) return [all.findLast(({ history }) => hasAllChoices(history))];
+    // Without a log, the search reads every message about the slot.
+    const first = slot || last.cluster.scheduler.slotNext;
+    const fits = (other: number): boolean => other === first || (slot === 0 && other > first);
+    return [all.findLast((one) => isOpen(one.world, first) && isUnasked(one, fits))];
+  }
+  const open = all.filter(({ world }) => isOpen(world, slot));
+  if (type !== 'decision') return [open.at(-1)];
+  const decided = last.world.chosen.get(slot)?.seq ?? open.at(-1)?.seq ?? 0;
+  const near = open.findLast(({ seq }) => seq <= decided - LOOK_BACK_EVENTS);
+  // A log's slot needs no request, so its decision point can precede every event about it.
+  const hasRequests = protocolNamed(last.world.protocol).propose !== null;
+  const unasked = hasRequests ? open.findLast((one) => isUnasked(one, (other) => other === slot)) : undefined;
+  return unasked !== undefined && unasked.seq >= (near?.seq ?? 0) ? [unasked] : [unasked, near];
+}
+
+/** Whether no slot that fits has been asked for or decided. */
+function isUnasked({ world, history }: HistoryCheckpoint, fits: (slot: number) => boolean): boolean {
+  const asked = [...history.open.values()].flatMap(({ slots }) => slots);
+  return ![...asked, ...world.chosen.keys()].some(fits);
+}
+
+function pastOf({ history, world }: HistoryCheckpoint, { type, slot }: SlotQuestion): RunEvent[] {
+  return type === 'explore' ? choicesIn(history) : eventsAbout(history, world, slot);
 }

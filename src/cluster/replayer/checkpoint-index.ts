@@ -9,16 +9,15 @@ import { forkWorld, type World } from '../world/world.ts';
 import { countUpTo } from '#util/bisect.ts';
 import type { ClusterCheckpoint } from '../inline/inline.ts';
 import type { ServiceLog } from '../results/service-log.ts';
-import type { BegunSlots, RunCheckpoint } from '../replay/slot-checkpoints.ts';
+import type { HistoryCheckpoint, RunCheckpoint } from '../replay/slot-checkpoints.ts';
 
 /** The initial number of events between checkpoints. */
 const SPACING_EVENTS = 5_000;
 /** Beyond this, every other checkpoint is dropped and the spacing doubles. */
 const CHECKPOINTS_MAX = 256;
 
-export interface PastCheckpoint extends RunCheckpoint {
+export interface PastCheckpoint extends HistoryCheckpoint {
   readonly cluster: ClusterCheckpoint;
-  readonly begun: BegunSlots;
   readonly marks: number;
   readonly watch: unknown;
   /** The packet counts of the overview's unfinished block of events. */

@@ -10,7 +10,7 @@ import type { PacketWorld, World } from '../world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { ClusterCheckpoint } from '../inline/inline.ts';
 import type { LinearizeQuery } from './clients.ts';
-import type { SlotCheckpoint } from '../replay/slot-checkpoints.ts';
+import type { SlotCheckpoint, SlotQuestion } from '../replay/slot-checkpoints.ts';
 import type { Period } from '../results/period.ts';
 import type { ServiceSeries } from '../results/series.ts';
 import type { Port } from '../threads/port.ts';
@@ -83,13 +83,7 @@ export type ReplayerRequest =
   | { readonly type: 'seek'; readonly seq: number; readonly before: number; readonly after: number }
   | { readonly type: 'inspect'; readonly seq: number; readonly node: NodeId }
   | { readonly type: 'checkpoint'; readonly seq: number }
-  | {
-      readonly type: 'checkpointsFor';
-      readonly run: Run;
-      readonly end: RunPlace;
-      readonly slot: number;
-      readonly isOutlook: boolean;
-    }
+  | { readonly type: 'checkpointsFor'; readonly run: Run; readonly end: RunPlace; readonly question: SlotQuestion }
   | { readonly type: 'overview' }
   | { readonly type: 'periods'; readonly place: RunPlace; readonly skip: number }
   | { readonly type: 'service'; readonly place: RunPlace }

@@ -18,7 +18,7 @@ import type {
   EventWithPacket,
   ToReplayer,
 } from './messages.ts';
-import type { SlotCheckpoint } from '../replay/slot-checkpoints.ts';
+import type { SlotCheckpoint, SlotQuestion } from '../replay/slot-checkpoints.ts';
 import type { Period } from '../results/period.ts';
 import type { ServiceSeries } from '../results/series.ts';
 import type { Port, Thread } from '../threads/port.ts';
@@ -131,8 +131,8 @@ export class ReplayerClient {
   }
 
   /** Returns the checkpoints from which a question about a slot starts; none if `run` shares none with the loaded run. */
-  checkpointsFor(run: Run, end: RunPlace, slot: number, isOutlook: boolean): Promise<readonly SlotCheckpoint[]> {
-    return this.ask({ type: 'checkpointsFor', run, end, slot, isOutlook });
+  checkpointsFor(run: Run, end: RunPlace, question: SlotQuestion): Promise<readonly SlotCheckpoint[]> {
+    return this.ask({ type: 'checkpointsFor', run, end, question });
   }
 
   overview(): Promise<Overview> {

@@ -108,7 +108,7 @@ class ReplayerServer {
       case 'checkpoint':
         return replayer.checkpointAt(request.seq);
       case 'checkpointsFor':
-        return replayer.checkpointsFor(request.run, request.end, request.slot, request.isOutlook);
+        return replayer.checkpointsFor(request.run, request.end, request.question);
       case 'periods':
         return replayer.periods(request.place, request.skip);
       case 'service':

@@ -21,15 +21,8 @@ import { JournalFacts } from './journal-facts.ts';
 import { markOf, markOfChoice, markOfCommand } from './marks.ts';
 import type { BranchRun, FollowBatch, LoadResult, RawDivergence, RawTimelineUpdate, Resumption } from './messages.ts';
 import { commonCommands, isShared, compactWorld, CheckpointIndex, type PastCheckpoint } from './checkpoint-index.ts';
-import {
-  begunAfter,
-  checkpointsForSlot,
-  NO_SLOTS,
-  startsReplayTo,
-  trimmedIfFinal,
-  type BegunSlots,
-  type SlotCheckpoint,
-} from '../replay/slot-checkpoints.ts';
+import { checkpointsFor, type SlotCheckpoint, type SlotQuestion } from '../replay/slot-checkpoints.ts';
+import { SlotHistorian } from '../replay/slot-history.ts';
 import { isOutcomeAhead, splitPackedEvents, eventWithPacketAt } from './stretch.ts';
 import { AccountCursor } from '../results/account-cursor.ts';
 import type { Period } from '../results/period.ts';
@@ -78,7 +71,7 @@ interface LoadedRun {
   readonly clients: ClientHistoryChecker;
   readonly overview: OverviewBuilder;
   readonly service: ServiceLog;
-  begun: BegunSlots;
+  readonly historian: SlotHistorian;
   mark: LogMark;
   commands: number;
 }
@@ -192,23 +185,17 @@ export class Replayer {
     return resumptionOf(cluster, world);
   }
 
-  /**
-   * Returns checkpoints up to `end` for a question about a slot. `run` need not be the loaded run.
-   * @param isOutlook whether the question is only which outcomes the slot can still have
-   */
-  checkpointsFor({ header, journal }: Run, end: RunPlace, slot: number, isOutlook = false): SlotCheckpoint[] {
+  /** Returns checkpoints up to `end` for a question about a slot. `run` need not be the loaded run. */
+  checkpointsFor(run: Run, end: RunPlace, question: SlotQuestion): SlotCheckpoint[] {
     const { held } = this;
-    if (held === null || !sameHeader(held.head.scheduler.header, header)) return [];
-    const common = commonCommands(held.head.scheduler.journal, journal);
-    const { head, world, begun } = held;
+    if (held === null || !sameHeader(held.head.scheduler.header, run.header)) return [];
+    const { head, historian } = held;
+    const common = commonCommands(head.scheduler.journal, run.journal);
+    const world = compactWorld(held.world);
     // Most questions are about the end of the run, which then needs no replay at all.
-    const present = { at: head.now, seq: world.seq, cluster: head.checkpoint(), world: compactWorld(world), begun };
-    const shared = [...held.past.all, present].filter((one) => isShared(one, journal, end, common));
-    const picked = checkpointsForSlot(
-      shared.filter((one) => startsReplayTo(one, journal, end)),
-      slot,
-    );
-    return isOutlook ? trimmedIfFinal(picked, end, slot) : picked;
+    const present = { at: head.now, seq: world.seq, cluster: head.checkpoint(), world, history: historian.save(world) };
+    const shared = [...held.past.all, present].filter((one) => isShared(one, run.journal, end, common));
+    return checkpointsFor(shared, run, end, question);
   }
 
   overview(): Overview {
@@ -307,7 +294,7 @@ export class Replayer {
         ...before,
         ...fresh,
         service: shared.service.copy(),
-        begun: shared.begun,
+        historian: new SlotHistorian(protocol, shared.history),
         commands: journal.length,
       });
     }
@@ -325,7 +312,7 @@ export class Replayer {
       watch: watchOf(undefined),
       clients: new ClientHistoryChecker(protocol.name === PROGRAM),
       overview: new OverviewBuilder(),
-      begun: NO_SLOTS,
+      historian: new SlotHistorian(protocol),
       mark: head.scheduler.log.mark(),
       commands: 0,
     };
@@ -349,7 +336,7 @@ export class Replayer {
       watch?.take(event);
       clients.take(event);
       overview.take(event);
-      held.begun = begunAfter(held.begun, event, protocol);
+      held.historian.take(event);
       const choices = applyEvent(world, event);
       held.service.take(event, world, choices);
       for (const chosen of choices) addTo(marks, markOfChoice(protocol, world, event, chosen));
@@ -361,7 +348,7 @@ export class Replayer {
     if (past.isCheckpointDue(log.seq)) this.saveCheckpoint(held);
   }
 
-  private saveCheckpoint({ head, world, marks, watch, overview, service, past, begun }: LoadedRun): void {
+  private saveCheckpoint({ head, world, marks, watch, overview, service, past, historian }: LoadedRun): void {
     head.refreshViews();
     for (const [node, view] of head.views) applyView(world, node, view);
     const { now, log } = head.scheduler;
@@ -370,7 +357,7 @@ export class Replayer {
       seq: log.seq,
       cluster: head.checkpoint(),
       world: compactWorld(world),
-      begun,
+      history: historian.save(world),
       marks: marks.length,
       watch: watch?.save(),
       overview: overview.save(),

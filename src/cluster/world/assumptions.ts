@@ -1,10 +1,12 @@
 import { conditionsOf } from '../network/faults/conditions.ts';
-import { ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
+import type { FaultSettings } from '../network/faults/fault.ts';
+import { ENGINE_LOG_RULES, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { isClient, idOf } from '#protocols/kit/protocol.ts';
 import { isSafe } from '#protocols/kit/votes/quorum.ts';
 import { protocols } from '#protocols/kits.ts';
+import type { CommandType } from '../commands/commands.ts';
 import type { RunEvent } from '../events/events.ts';
-import type { RunHeader } from '../setup/run.ts';
+import type { Run, RunHeader } from '../setup/run.ts';
 import { readerOf } from './votes.ts';
 import type { World } from './world-types.ts';
 import { foundersOf } from '../setup/deployment.ts';
@@ -20,6 +22,22 @@ export function breachAtStart(header: RunHeader): string | null {
   return isSafe(reader.quorums(config), reader.voters(config, foundersOf(header)))
     ? null
     : 'the quorums do not intersect';
+}
+
+/** The commands that only delay, lose or request something, which every protocol is proven to survive. */
+const HARMLESS: ReadonlySet<string> = new Set<CommandType>([
+  ...(['propose', 'client', 'crash', 'fire', 'packet', 'hold'] as const),
+  ...(['partition', 'cut', 'cut-pattern', 'mend', 'network', 'link'] as const),
+]);
+
+/** False only if no check can fail in the run or after it, in whatever order packets arrive and timers fire. */
+export function canFailChecks({ header, journal }: Run): boolean {
+  if (header.engine < ENGINE_VERSION || header.given !== undefined || breachAtStart(header) !== null) return true;
+  return [...(header.script ?? []), ...journal].some(({ command }) => {
+    if (command.type === 'restart') return command.disk !== 'kept';
+    if (command.type === 'fault') return conditionsOf({ [command.fault]: command.settings as FaultSettings }).diskLies;
+    return !HARMLESS.has(command.type);
+  });
 }
 
 /** Describes the safety assumption that an event violates; `null` if none. @param world the state before the event */

@@ -250,7 +250,9 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       learn(world, event);
       break;
     case 'decided':
-      learn(world, { ...event, sort: 'command', rank: null, quorum: [] });
+      // A restarted node reports all of its decisions again, and in a long run most of them are forgotten here.
+      if (event.slot > world.forgottenUpTo || world.chosen.has(event.slot) || world.slotPackets?.latest.has(event.slot))
+        learn(world, { ...event, sort: 'command', rank: null, quorum: [] });
       break;
     case 'crash': {
       const node = nodeOf(world, event.node);

@@ -8,7 +8,7 @@ import type { NodeInspection, RunPlace, Run, RunHeader } from '#cluster/setup/ru
 import type { Comparison, MomentEvents, TimelineMoment, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import type { LinearizeQuery } from '#cluster/replayer/clients.ts';
 import type { BranchRun, LoadResult, Resumption } from '#cluster/replayer/messages.ts';
-import type { SlotCheckpoint } from '#cluster/replay/slot-checkpoints.ts';
+import type { SlotCheckpoint, SlotQuestion } from '#cluster/replay/slot-checkpoints.ts';
 import type { AllowedLaunch, RunMark, RunStatus } from '#cluster/threads/messages.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { StartJournal } from '../files/autosave.ts';
@@ -72,7 +72,7 @@ export interface ReplayerHandle {
   eventsAround(seq: number, before: number, after: number): Promise<MomentEvents>;
   inspect(seq: number, node: NodeId): Promise<NodeInspection>;
   checkpointAt(seq: number): Promise<Resumption>;
-  checkpointsFor(run: Run, end: RunPlace, slot: number, isOutlook: boolean): Promise<readonly SlotCheckpoint[]>;
+  checkpointsFor(run: Run, end: RunPlace, question: SlotQuestion): Promise<readonly SlotCheckpoint[]>;
   overview(): Promise<Overview>;
   periods(place: RunPlace, skip: number): Promise<readonly Period[]>;
   service(place: RunPlace): Promise<ServiceSeries>;

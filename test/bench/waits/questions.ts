@@ -63,7 +63,7 @@ async function opened(protocol: string, seconds: number) {
   const latest = Math.max(...(await replayer.checkpointAt(end.seq)).world.chosen.keys());
   async function ask({ type, slot: slotOf }: (typeof QUESTIONS)[number]): Promise<void> {
     const slot = slotOf(latest);
-    const checkpoints = await replayer.checkpointsFor(run, end, slot, type === 'outlook');
+    const checkpoints = await replayer.checkpointsFor(run, end, { type, slot });
     const from = { ...run, end, settled: true, checkpoints };
     const request: SearchRequest = { type, protocol, from, slot, statesMax: OUTLOOK_STATES_MAX };
     const { complete } = await runJob(new SinglePiecePlan(request), { worker: jobWorker, threads: 1, onNews() {} });

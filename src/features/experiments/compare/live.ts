@@ -1,4 +1,4 @@
-import type { SlotCheckpoint } from '#cluster/replay/slot-checkpoints.ts';
+import type { SlotCheckpoint, SlotQuestion } from '#cluster/replay/slot-checkpoints.ts';
 import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
 import type { DigestMark } from '#cluster/events/digest.ts';
 import type { Frame, Playback } from '#cluster/events/frames.ts';
@@ -135,7 +135,7 @@ export interface LiveRequests {
   readonly shown: { readonly argument: { readonly cluster: number }; readonly answer: LiveRun };
   /** As `shown`, with the checkpoints from which a question about the slot starts. */
   readonly question: {
-    readonly argument: { readonly cluster: number; readonly slot: number };
+    readonly argument: { readonly cluster: number; readonly question: SlotQuestion };
     readonly answer: LiveRun & { readonly checkpoints: readonly SlotCheckpoint[] };
   };
   /** All runs, and the displayed past time in µs, if any. */

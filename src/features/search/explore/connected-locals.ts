@@ -71,7 +71,7 @@ export class ConnectedLocals implements Labelled {
 
   /** Interns a local state and returns its ID. @param said this server's outputs */
   add(core: NodeCore, said: readonly ObservedOutput[]): number {
-    const chosen = said.filter((saying) => saying.type === 'chosen').reduce(learned, []);
+    const chosen = learnedIn(said);
     const facts = chosen.map(({ slot, value, rank }) => `${slot} ${rank.round} ${value}`).sort();
     const number = this.#names.number(`${canonical(core, this.model.words)} ${facts.join()}`);
     if (number < this.size) return number;
@@ -161,8 +161,13 @@ export class ConnectedLocals implements Labelled {
   }
 }
 
-/** Adds a chosen value unless it is known. The quorum is dropped, since it matters only in the step that reports it. */
-function learned(facts: readonly ChosenOutput[], fact: ChosenOutput): readonly ChosenOutput[] {
-  const isKnown = facts.some(({ slot, value }) => slot === fact.slot && value === fact.value);
-  return isKnown ? facts : [...facts, { ...fact, quorum: [] }];
+/** Returns each chosen value once. The quorum is dropped, since it matters only in the step that reports it. */
+function learnedIn(said: readonly ObservedOutput[]): readonly ChosenOutput[] {
+  const facts = new Map<string, ChosenOutput>();
+  for (const fact of said) {
+    if (fact.type !== 'chosen') continue;
+    const key = `${fact.slot} ${fact.value}`;
+    if (!facts.has(key)) facts.set(key, fact.quorum.length === 0 ? fact : { ...fact, quorum: [] });
+  }
+  return [...facts.values()];
 }

@@ -16,7 +16,7 @@ import type { SearchStep } from './search.ts';
  * @param named whether only the selected checks count, so that the run continues past other violations
  */
 export function findingOf(
-  { cluster, priorViolations: already }: PathReplay,
+  { cluster, priorViolations: already, priorPackets }: PathReplay,
   broken: PropertyViolation,
   steps: readonly SearchStep[],
   later: boolean,
@@ -43,7 +43,7 @@ export function findingOf(
     run,
     end,
     seed: null,
-    size: sizeOf(cluster, run, end),
+    size: sizeOf(cluster, run, end, priorPackets),
     before: null,
     scenario: tells ? scenarioOf(run, end, violation) : null,
   };
@@ -56,8 +56,8 @@ function endOf(seen: RunPlace, live: readonly RunPlace[]): RunPlace {
   return { at: seen.at, seq: seq + 1 };
 }
 
-function sizeOf({ scheduler }: PathReplay['cluster'], { header, journal }: Run, end: RunPlace): RunSize {
-  let packets = 0;
+function sizeOf({ scheduler }: PathReplay['cluster'], { header, journal }: Run, end: RunPlace, prior: number): RunSize {
+  let packets = prior;
   for (const { seq, type } of readEvents(scheduler.log.since(scheduler.log.firstMark)!)) {
     if (seq < end.seq && (type === 'send' || type === 'duplicate')) packets++;
   }

@@ -1,6 +1,5 @@
 import { chosenChecks } from '#cluster/setup/checks.ts';
 import { recordedRequest } from '#protocols/kit/log-steps.ts';
-import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { Reader } from '#util/codec.ts';
@@ -10,7 +9,15 @@ import type { Searchable } from '#protocols/kit/proofs/proofs.ts';
 import { nameOf, ProtocolError, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import type { RunPrefix, ExploreRequest } from '../job.ts';
 import type { ObservedOutput } from '#protocols/kit/proofs/model.ts';
-import { deliverablePackets, hasConnections, settleConnections, continueFrom } from './replay-path.ts';
+import {
+  checkpointOf,
+  continueFrom,
+  deliverablePackets,
+  eventsOf,
+  hasConnections,
+  settleConnections,
+  withSlotHistory,
+} from './replay-path.ts';
 import type { SearchSetup } from './search-setup.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
@@ -25,7 +32,8 @@ type Onward = NonNullable<Searchable['onward']>;
  * @throws ProtocolError if the protocol cannot be searched from a run, or the run ends in the middle of a step.
  * @throws Refusal if the run does not replay.
  */
-export function setupAfterRun(request: ExploreRequest, from: RunPrefix): SearchSetup {
+export function setupAfterRun(request: ExploreRequest, prefix: RunPrefix): SearchSetup {
+  const from = withSlotHistory(prefix);
   const search = searchOf(from.header.protocol);
   const { onward } = search;
   if (onward === null)
@@ -50,7 +58,7 @@ export function setupAfterRun(request: ExploreRequest, from: RunPrefix): SearchS
       `${nameOf(node)} is in the middle of a step where the run ends; let the run continue a little`,
     );
   }
-  const said = sayingsOf(cluster, protocol, onward, slot);
+  const said = sayingsOf(cluster, from, onward, slot);
   const asked = said.flatMap((saying) => (saying.type === 'asked' ? [saying.value] : []));
   const known = [...new Set(asked)];
   const rounds = runners.map(([, { state }]) => onward.round(state));
@@ -87,22 +95,28 @@ export function setupAfterRun(request: ExploreRequest, from: RunPrefix): SearchS
   return { model, header: from.header, start: { cores, said, used } };
 }
 
-function sayingsOf(
-  cluster: InlineCluster,
-  protocol: AnyProtocol,
-  onward: Onward,
-  slot: number,
-): readonly ObservedOutput[] {
-  const { scheduler } = cluster;
-  const packed = scheduler.log.since(scheduler.log.firstMark);
-  if (packed === null) throw new ProtocolError('from', 'the run is too long: its first events are no longer in memory');
+function sayingsOf(cluster: InlineCluster, from: RunPrefix, onward: Onward, slot: number): readonly ObservedOutput[] {
+  const { protocol } = cluster.scheduler;
   const open = new Set(deliverablePackets(cluster).map(({ packet }) => packet));
-  const events = [...readEvents(packed)];
+  const events = [...packetsAtStart(from), ...eventsOf(cluster, from)];
   // If a duplicate of a packet is in flight, the original message can still be delivered.
   const first = new Map<number, number>();
   for (const event of events) if (event.type === 'duplicate') first.set(event.packet, first.get(event.of) ?? event.of);
   for (const [copy, of] of first) if (open.has(copy)) open.add(of);
   return events.flatMap((event) => sayingOf(event, open, protocol, onward, slot));
+}
+
+/** Returns the events that sent the packets which are in flight at the checkpoint, in order. */
+function packetsAtStart(from: RunPrefix): RunEvent[] {
+  const sends = new Map<number, RunEvent>();
+  const copies: RunEvent[] = [];
+  for (const { packet, duplicateOf: of, from: node, to, kind, body, sentAt: at, due } of checkpointOf(
+    from,
+  )?.world.packets.values() ?? []) {
+    sends.set(of ?? packet, { type: 'send', seq: 0, at, node, packet: of ?? packet, to, due, kind, body });
+    if (of !== null) copies.push({ type: 'duplicate', seq: 0, at, packet, of, due });
+  }
+  return [...[...sends].sort(([a], [b]) => a - b).map(([, send]) => send), ...copies];
 }
 
 function sayingOf(

@@ -2,7 +2,6 @@
  * Sets up a search for the values that can be decided in a slot, from a moment of a run. A path ends when saved votes
  * decide a value.
  */
-import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { Reader } from '#util/codec.ts';
@@ -17,7 +16,7 @@ import type { ClientRequest } from '#protocols/log-service/messages/client-messa
 import { EXPLORE_NODES_MAX } from '../job.ts';
 import type { Locals } from './locals.ts';
 import { remembersVotes, SlotVoteReader } from './outlook-votes.ts';
-import { deliverablePackets } from './replay-path.ts';
+import { deliverablePackets, eventsOf } from './replay-path.ts';
 import type { NodeCore } from './steps.ts';
 import { VALUES } from './values.ts';
 import { givenVote } from './given-vote.ts';
@@ -25,6 +24,8 @@ import { isMidStep } from '#cluster/runner/data.ts';
 
 export interface OutlookStart {
   readonly model: SearchModel;
+  /** Returns the model in which only this node may start another round. */
+  readonly modelFor: (candidate: NodeId) => SearchModel;
   readonly cores: readonly NodeCore[];
   readonly moving: readonly InFlightMessage[];
   readonly decided: readonly string[];
@@ -46,9 +47,7 @@ export interface OutlookOptions {
    * @default false
    */
   readonly anew?: boolean;
-  /** The only node that may start another round. @default any */
-  readonly candidate?: NodeId;
-  /** The events so far, from before the slot was first asked for. @default the cluster's log */
+  /** The slot's requests and votes so far, among any other events. @default the cluster's log */
   readonly events?: readonly RunEvent[];
 }
 
@@ -56,7 +55,7 @@ export interface OutlookOptions {
 export function outlookFrom(
   cluster: InlineCluster,
   slot: number,
-  { besides, anew = false, candidate, events = eventsOf(cluster) }: OutlookOptions = {},
+  { besides, anew = false, events = eventsOf(cluster) }: OutlookOptions = {},
 ): OutlookStart {
   const { scheduler } = cluster;
   const { header, servers: nodes, config } = scheduler;
@@ -74,7 +73,8 @@ export function outlookFrom(
   const votes = new SlotVoteReader(protocol, outlook, config, nodes, slot);
   for (const event of events)
     if (event.type === 'save' || event.type === 'given') votes.take(event.node, event.records);
-  const decided = votes.decided(nodes.map((node) => votes.evidenceOf(node, cluster.stored(node))));
+  const disks = new Map(nodes.map((node) => [node, cluster.stored(node)]));
+  const decided = votes.decided([...disks].map(([node, disk]) => votes.evidenceOf(node, disk)));
   const asks =
     protocol.propose === null
       ? asksOfClient(protocol, runners, nodes[0]!)
@@ -83,9 +83,9 @@ export function outlookFrom(
         : [];
   const known = besides ?? decided;
   const rounds = 1 + Math.max(0, ...states.map((state) => outlook.round(state)));
-  const model: SearchModel = {
+  const modelFor = (candidate: NodeId | null): SearchModel => ({
     ...{ protocol, nodes, config, values: [], symmetric: false, alike: [], catchUpTimer: null },
-    ...outlook.model({ nodes, slot, states, rounds, candidate: candidate ?? null, asks, besides: known }),
+    ...outlook.model({ nodes, slot, states, rounds, candidate, asks, besides: known }),
     properties: votes.properties(known),
     reseed(state, seed) {
       const { random } = state as { readonly random?: number[] };
@@ -93,10 +93,11 @@ export function outlookFrom(
     },
     found: () => [],
     renamedDisk: (disk) => disk,
-  };
+  });
+  const model = modelFor(null);
   const cores = nodes.map((node): NodeCore => {
     const runner = up.get(node);
-    const stored = cluster.stored(node);
+    const stored = disks.get(node)!;
     return {
       node,
       state: runner === undefined ? null : protocol.fork(runner.state),
@@ -112,6 +113,7 @@ export function outlookFrom(
   const moving = movingIn(cluster, protocol).filter(({ message, to }) => nodes.includes(to) && !model.inert(message));
   return {
     model,
+    modelFor,
     cores,
     moving,
     decided,
@@ -133,12 +135,6 @@ export function initialLocals({ cores, moving }: OutlookStart, locals: Locals): 
 /** Whether `outlookFrom` reads the slot's earlier events, and not only the cluster's present state. */
 export function readsSlotHistory(protocol: AnyProtocol, anew: boolean): boolean {
   return remembersVotes(protocol.votes) || (anew && protocol.propose !== null);
-}
-
-export function eventsOf({ scheduler }: InlineCluster): readonly RunEvent[] {
-  const packed = scheduler.log.since(scheduler.log.firstMark);
-  if (packed === null) throw new Refusal('the run is too long: its first events are no longer in memory');
-  return [...readEvents(packed)];
 }
 
 function movingIn(cluster: InlineCluster, protocol: AnyProtocol): readonly InFlightMessage[] {

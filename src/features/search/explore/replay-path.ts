@@ -44,6 +44,8 @@ export class PathReplayError extends Error {
 export class PathReplay {
   readonly cluster: InlineCluster;
   readonly priorViolations: number;
+  /** The packets and duplicates before the start of the cluster's log. */
+  readonly priorPackets: number;
   readonly #model: SearchModel;
   readonly #labels: Labelled['labels'];
   readonly #apart: number;
@@ -55,6 +57,8 @@ export class PathReplay {
     this.#apart = from === null ? APART_US : APART_LATER_US;
     this.cluster = continueFrom(header, from);
     this.priorViolations = this.cluster.scheduler.violations.length;
+    const counters = from && checkpointOf(from)?.world.counters;
+    this.priorPackets = counters ? counters.sent + counters.duplicated : 0;
     if (from !== null && hasConnections(this.cluster)) settleConnections(this.cluster);
     else takeOverNetwork(this.cluster);
     this.#at = this.cluster.now;
@@ -262,14 +266,25 @@ export function prefixAt(from: RunPrefix, end: RunPlace): RunPrefix {
   return { ...from, ...runUpTo(from, end), settled: true };
 }
 
-/** Returns the run with only those checkpoints from which a replay passes every event about the slot. */
+/** Returns the run with only those checkpoints that come with the earlier events that its search reads. */
 export function withSlotHistory(from: RunPrefix): RunPrefix {
-  return { ...from, checkpoints: from.checkpoints?.filter(({ isBeforeSlot }) => isBeforeSlot) ?? [] };
+  return { ...from, checkpoints: from.checkpoints?.filter(({ past }) => past !== null) ?? [] };
 }
 
 /** Returns the checkpoint from which a replay starts; undefined if it starts from the first event. */
 export function checkpointOf({ checkpoints, journal, end }: RunPrefix): SlotCheckpoint | undefined {
   return end && checkpoints?.findLast((one) => startsReplayTo(one, journal, end));
+}
+
+/**
+ * Returns the events that a search reads: those kept with the checkpoint, and then the log of a cluster that was
+ * replayed from it.
+ * @throws Refusal if the log is no longer whole
+ */
+export function eventsOf({ scheduler: { log } }: InlineCluster, from?: RunPrefix): readonly RunEvent[] {
+  const packed = log.since(log.firstMark);
+  if (packed === null) throw new Refusal('the run is too long: its first events are no longer in memory');
+  return [...((from && checkpointOf(from)?.past) ?? []), ...readEvents(packed)];
 }
 
 /** Returns a new cluster at the start of the replay. Its log lacks the events before `checkpointOf(from)`. */

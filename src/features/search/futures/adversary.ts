@@ -15,7 +15,7 @@ import { Refusal } from '#util/refusal.ts';
 import { futureFinding } from './future-finding.ts';
 import type { AdversaryRequest, Job } from '../job.ts';
 import { futureFrom, shortestPath, quickPath, stateBudget, type OutcomePath } from './outlook.ts';
-import { eventsOf, type OutlookOptions } from '../explore/outlook.ts';
+import type { OutlookOptions } from '../explore/outlook.ts';
 import { deliverablePackets, settleConnections, takeOverNetwork } from '../explore/replay-path.ts';
 
 /** Virtual time between steps, too short for a timer to expire. */
@@ -122,15 +122,18 @@ function hasTwoOutcomes(cluster: InlineCluster, slot: number, events: readonly R
 
 /** Runs the adversary until only one outcome is left, or for `steps` steps. */
 export function* adversaryJob({ from, slot, steps }: AdversaryRequest): Job {
-  const cluster = futureFrom(from);
+  const { cluster, events } = futureFrom(from);
+  const { log } = cluster.scheduler;
+  const begun = log.mark();
+  const eventsSoFar = (): RunEvent[] => [...events, ...readEvents(log.since(begun)!)];
   takeOverNetwork(cluster);
   const byProposers: IsOpen = (future) => outcomesOf(future, slot, 2).size > 1;
   const bySearch: IsOpen = (future, past) => hasTwoOutcomes(future, slot, past);
-  const isOpenIn = [byProposers, bySearch].find((one) => one(cluster, eventsOf(cluster)));
+  const isOpenIn = [byProposers, bySearch].find((one) => one(cluster, eventsSoFar()));
   let taken = 0;
   let isOpen = isOpenIn !== undefined;
   while (isOpen && taken < steps) {
-    const next = stepThatKeepsItOpen(cluster, isOpenIn!);
+    const next = stepThatKeepsItOpen(cluster, eventsSoFar(), isOpenIn!);
     if (next === 'none') isOpen = false;
     else if (next === 'time') cluster.runUntil(cluster.now + TURN_US);
     else deliverPacket(cluster, next);
@@ -143,9 +146,12 @@ export function* adversaryJob({ from, slot, steps }: AdversaryRequest): Job {
 }
 
 /** Returns the oldest packet whose delivery keeps the outcome open, `time` if only waiting does, or `none`. */
-function stepThatKeepsItOpen(cluster: InlineCluster, isOpenIn: IsOpen): number | 'time' | 'none' {
+function stepThatKeepsItOpen(
+  cluster: InlineCluster,
+  past: readonly RunEvent[],
+  isOpenIn: IsOpen,
+): number | 'time' | 'none' {
   const checkpoint = cluster.checkpoint();
-  const past = eventsOf(cluster);
   const tried = (act: (future: InlineCluster) => void): boolean => {
     const future = InlineCluster.resume(cluster.run(), checkpoint, { checks: false });
     const mark = future.scheduler.log.mark();

@@ -18,14 +18,14 @@ export interface SlotChanges {
   readonly value: string;
   /** Oldest first. The last is the decision. */
   readonly places: readonly RunPlace[];
-  /** False if there may be earlier places, before the checkpoint. */
-  readonly isWhole: boolean;
+  /** If there may be places before the checkpoint, the same run without that checkpoint. */
+  readonly earlier: RunPrefix | null;
   /** The same run, with checkpoints shortly before the decision. */
   readonly from: RunPrefix;
 }
 
 /**
- * @param from a run whose checkpoints precede every event about the slot
+ * @param from a run whose checkpoints precede the decision, and have the slot's earlier events
  * @throws Refusal if the slot is undecided
  */
 export function changesBefore(from: RunPrefix, slot: number): SlotChanges {
@@ -33,15 +33,18 @@ export function changesBefore(from: RunPrefix, slot: number): SlotChanges {
   const { protocol } = cluster.scheduler;
   const places: RunPlace[] = [];
   let added: SlotCheckpoint[] = [];
-  let isAsked = protocol.propose === null;
-  const isWhole = !isAsked || checkpointOf(from) === undefined;
+  const start = checkpointOf(from);
+  const past = [...(start?.past ?? [])];
+  let isAsked = protocol.propose === null || past.some((event) => valueAsked(event, protocol, slot) !== null);
+  const earlier = isAsked && start ? { ...from, checkpoints: from.checkpoints!.filter((one) => one !== start) } : null;
   const resultOf = (value: string): SlotChanges => {
-    return { value, places, isWhole, from: { ...from, checkpoints: [...(from.checkpoints ?? []), ...added] } };
+    return { value, places, earlier, from: { ...from, checkpoints: [...(from.checkpoints ?? []), ...added] } };
   };
   for (const events of replayedEvents(cluster, from)) {
     for (const event of events) {
       isAsked ||= valueAsked(event, protocol, slot) !== null;
       applyEvent(world, event);
+      if (event.type === 'save' || event.type === 'request' || event.type === 'given') past.push(event);
       if (!isAsked || (event.type !== 'save' && event.type !== 'synced' && event.type !== 'given')) continue;
       if (isClient(event.node)) continue;
       // The user is told a time or a step, so one place for each is enough.
@@ -53,7 +56,7 @@ export function changesBefore(from: RunPrefix, slot: number): SlotChanges {
     }
     const { seq } = world;
     if (seq - (added.at(-1)?.seq ?? 0) < SPACING_EVENTS) continue;
-    const next = { at: cluster.now, seq, cluster: cluster.checkpoint(), world: forkWorld(world), isBeforeSlot: false };
+    const next = { at: cluster.now, seq, cluster: cluster.checkpoint(), world: forkWorld(world), past: [...past] };
     added = [...added, next].slice(-ADDED_MAX);
   }
   const chosen = world.chosen.get(slot);

@@ -30,7 +30,7 @@ export function* decisionJob(request: DecisionRequest): Job {
   if (present.world.chosen.get(slot)?.isGiven)
     throw new Refusal('it was decided before the run began, in the given state');
   let changes = changesBefore(withSlotHistory(request.from), slot);
-  const { value, from } = changes;
+  const { value } = changes;
   const round = present.decided(slot)[0]?.entry?.round;
   /** Changes are counted back from the deciding vote, which is 0. */
   const placeAt = (back: number): RunPlace => changes.places.at(-1 - back)!;
@@ -44,9 +44,8 @@ export function* decisionJob(request: DecisionRequest): Job {
   // Invariant: another outcome is still possible after the change `open`, and no longer after the change `shut`.
   let [open, shut] = [Infinity, 0];
   for (let back = 1; open - shut > 1; back *= 2) {
-    // A log's slot needs no request, so its decision point can precede every event about it.
-    if (open === Infinity && back >= changes.places.length && !changes.isWhole)
-      changes = changesBefore({ ...from, checkpoints: [] }, slot);
+    if (open === Infinity)
+      while (back >= changes.places.length && changes.earlier !== null) changes = changesBefore(changes.earlier, slot);
     // Search backwards first: the decision point is usually at or just before the deciding vote.
     const at = open === Infinity ? Math.min(back, changes.places.length - 1) : Math.ceil((open + shut) / 2);
     if (at === shut) break;
@@ -60,8 +59,8 @@ export function* decisionJob(request: DecisionRequest): Job {
   for (const anew of open === Infinity ? [] : [false, true]) {
     const other = yield* findOtherOutcome(placeAt(open), anew, stateBudget(statesMax));
     if (other === null) continue;
-    const start = prefixAt(from, placeAt(open));
-    const { future } = from.header.transport === 'tcp' ? keepingTcp(RunMoment.at(start), slot, other) : other;
+    const start = prefixAt(changes.from, placeAt(open));
+    const { future } = start.header.transport === 'tcp' ? keepingTcp(RunMoment.at(start), slot, other) : other;
     yield {
       type: 'finding',
       finding: futureFinding(future.cluster, other.free ? 'free' : 'decided', slot, other.value),
@@ -72,7 +71,7 @@ export function* decisionJob(request: DecisionRequest): Job {
 
   /** Searches for a continuation with another outcome. Null with an exhausted budget is inconclusive. */
   function* findOtherOutcome(end: RunPlace, anew: boolean, budget: StateBudget): Generator<JobUpdate, Witness | null> {
-    const start = prefixAt(from, end);
+    const start = prefixAt(changes.from, end);
     const moment = RunMoment.at(start);
     if (moment.decided(slot).length > 0) return null;
     const { progress } = resultAt(0, false);
@@ -94,10 +93,11 @@ export function* decisionJob(request: DecisionRequest): Job {
       yield { type: 'progress', progress };
     }
     try {
-      const cluster = futureFrom(start, anew);
-      const way = yield* shortestPath(cluster, slot, { besides: [value], anew }, budget, () => progress);
+      const { cluster, events } = futureFrom(start, anew);
+      const way = yield* shortestPath(cluster, slot, { besides: [value], anew, events }, budget, () => progress);
       if (way === null) return null;
-      const finding = replayOutcomePath(way, start, slot, anew || outlookFrom(cluster, slot).fresh.includes(way.value));
+      const isFree = anew || outlookFrom(cluster, slot, { events }).fresh.includes(way.value);
+      const finding = replayOutcomePath(way, start, slot, isFree);
       const witness = finding && witnessOf(moment, finding);
       if (witness !== null) return witness;
     } catch (error) {

@@ -1,4 +1,5 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { futureFinding } from './future-finding.ts';
@@ -16,6 +17,7 @@ import {
   type OutlookOptions,
 } from '../explore/outlook.ts';
 import {
+  eventsOf,
   hasConnections,
   PathReplay,
   PathReplayError,
@@ -53,8 +55,8 @@ export interface OutcomePath {
  * @throws Refusal if the run cannot be searched
  */
 export function* searchOutcomes({ from, slot, statesMax }: OutlookRequest): Job {
-  const cluster = futureFrom(from);
-  const { decided, fresh } = outlookFrom(cluster, slot);
+  const { cluster, events } = futureFrom(from);
+  const { decided, fresh } = outlookFrom(cluster, slot, { events });
   const budget = stateBudget(statesMax);
   const known = [...decided];
   const progress = (): JobResult['progress'] => ({
@@ -62,7 +64,7 @@ export function* searchOutcomes({ from, slot, statesMax }: OutlookRequest): Job 
     counts: [{ name: 'distinct states', value: budget.looked }],
   });
   for (let hasMore = true; hasMore;) {
-    const way = yield* shortestPath(cluster, slot, { besides: known }, budget, progress);
+    const way = yield* shortestPath(cluster, slot, { besides: known, events }, budget, progress);
     hasMore = way !== null;
     if (way === null) continue;
     known.push(way.value);
@@ -98,12 +100,11 @@ export function* shortestPath(
 ): Generator<JobUpdate, OutcomePath | null> {
   let best: OutcomePath | null = null;
   const { servers, protocol } = cluster.scheduler;
-  for (const candidate of protocol.channels === 'ordered' ? [undefined] : servers) {
+  if (budget.left <= 0) return null;
+  const begun = outlookFrom(cluster, slot, scope);
+  for (const model of protocol.channels === 'ordered' ? [begun.model] : servers.map(begun.modelFor)) {
     if (budget.left <= 0) return best;
-    const { locals, search } = searchOf(
-      outlookFrom(cluster, slot, { ...scope, ...(candidate !== undefined && { candidate }) }),
-      budget.left,
-    );
+    const { locals, search } = searchOf({ ...begun, model }, budget.left);
     const { bulkLeft } = budget;
     for (let before = 0, hasMore = true; hasMore && budget.bulkLeft > 0;) {
       hasMore = search.advance(PIECE_STATES);
@@ -133,12 +134,12 @@ function searchOf(
   return { locals, search: new OutlookSearch(locals, initialLocals(begun, locals), statesMax) };
 }
 
-/** Returns a cluster to search from. @param anew as in `OutlookOptions` */
-export function futureFrom(from: RunPrefix, anew = false): InlineCluster {
-  const { header } = from;
-  const cluster = continueFrom(header, readsSlotHistory(protocolOf(header), anew) ? withSlotHistory(from) : from);
+/** Returns a cluster to search from, and the `events` for it. @param anew as in `OutlookOptions` */
+export function futureFrom(from: RunPrefix, anew = false): { cluster: InlineCluster; events: readonly RunEvent[] } {
+  const start = readsSlotHistory(protocolOf(from.header), anew) ? withSlotHistory(from) : from;
+  const cluster = continueFrom(from.header, start);
   if (hasConnections(cluster)) settleConnections(cluster);
-  return cluster;
+  return { cluster, events: eventsOf(cluster, start) };
 }
 
 /**

@@ -17,7 +17,7 @@ export function searchInWindow(
   const futures = new Futures({
     service,
     startJob: startSearch,
-    compared: (cluster, slot) => comparisons.thread.ask('question', { cluster, slot }),
+    compared: (cluster, question) => comparisons.thread.ask('question', { cluster, question }),
   });
   return {
     onRun: () => futures.cancel(),

@@ -1,14 +1,16 @@
 /** Searches the possible continuations of the displayed moment, and keeps example runs for the user to open. */
 import { CommandError } from '#cluster/commands/command-error.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
+import type { SlotQuestion } from '#cluster/replay/slot-checkpoints.ts';
 import { RUN_TITLE_MAX } from '#cluster/run-file/schema.ts';
 import type { DecisionPoint, AdversaryDelay, DisagreementForecast, FutureQuestion, FoundFuture } from './contract.ts';
+import { forecastRequest } from '../futures/forecast.ts';
 import type { FutureAnswer } from '../futures/answer.ts';
 import { OUTLOOK_STATES_MAX } from '../futures/can-change.ts';
 import { stepsOf } from '../futures/future-finding.ts';
-import type { RunPrefix, ExploreRequest, Finding, SearchRequest, JobResult, JobUpdate } from '../job.ts';
+import type { RunPrefix, Finding, SearchRequest, JobResult, JobUpdate } from '../job.ts';
 import { faceOf } from '#protocols/kits.ts';
-import { disasterOf, explorableHere } from '#protocols/proofs.ts';
+import { explorableHere } from '#protocols/proofs.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import type { RunSoFar } from '#session/run/handles.ts';
 import { assertSupported } from '#session/run/recording.ts';
@@ -38,7 +40,7 @@ export type StartSearch = (request: SearchRequest, options: JobStartOptions) => 
 interface FuturesDeps {
   readonly service: ClusterService;
   readonly startJob: StartSearch;
-  compared(cluster: number, slot: number): Promise<RunSoFar & Pick<RunPrefix, 'checkpoints'>>;
+  compared(cluster: number, question: SlotQuestion): Promise<RunSoFar & Pick<RunPrefix, 'checkpoints'>>;
 }
 
 export class Futures {
@@ -127,32 +129,11 @@ export class Futures {
     // The window calls this after every violation, so an unsupported run gets an empty result instead of an error.
     if (cluster === undefined && whyUnavailable((await this.#parts.service.info()).header, 'search') !== null)
       return { steps: 0, impossible: false };
-    // This search needs every message that was ever sent.
-    const from = { ...(await this.#runAt({ place, slot, cluster }, 'explore')), checkpoints: [] };
-    const { protocol, mutant = null, nodes } = from.header;
+    const from = await this.#runAt({ place, slot, cluster }, 'explore');
+    const { protocol, mutant = null } = from.header;
     if (!explorableHere.includes(protocol) || isHiddenFlaw(mutant) || signal.aborted)
       return { steps: 0, impossible: false };
-    const request: ExploreRequest = {
-      ...{
-        type: 'explore',
-        protocol,
-        mutant,
-        nodes: nodes.length,
-        proposers: nodes.length,
-        values: 2,
-        rounds: 1,
-        crashes: 1,
-      },
-      ...{
-        statesMax: DISASTER_STATES_MAX,
-        symmetry: false,
-        reduction: true,
-        from,
-        only: [disasterOf(protocol)],
-        ...(slot > 0 && { slot }),
-      },
-    };
-    const { result, findings } = await this.#run(request, signal);
+    const { result, findings } = await this.#run(forecastRequest(from, slot, DISASTER_STATES_MAX), signal);
     const found = findings[0];
     if (found !== undefined) this.#found.set('disaster', found);
     return {
@@ -214,16 +195,14 @@ export class Futures {
   async #runAt({ place, slot, cluster }: FutureQuestion, type: SearchRequest['type']): Promise<RunPrefix> {
     const { service } = this.#parts;
     if (cluster === undefined) service.document.assertSavable();
-    const compared = cluster === undefined ? null : await this.#parts.compared(cluster, slot);
+    const compared = cluster === undefined ? null : await this.#parts.compared(cluster, { type, slot });
     const { run, end } = compared ?? (await service.snapshot());
     assertSupported(run.header, type === 'adversary' ? type : 'futures');
     const from = place === null ? { ...run, end } : runUpTo(run, place);
     // If the replayer has stopped, which is reported elsewhere, the search starts from the first event.
     const checkpoints =
       compared?.checkpoints ??
-      (await service.document.session.replayer
-        .checkpointsFor(from, from.end, slot, type === 'outlook')
-        .catch(() => []));
+      (await service.document.session.replayer.checkpointsFor(from, from.end, { type, slot }).catch(() => []));
     return { ...from, settled: true, checkpoints };
   }
 

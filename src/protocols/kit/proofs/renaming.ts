@@ -25,7 +25,14 @@ export interface Renaming {
 
 const NOTHING: FieldClasses = { nodes: new Set(), values: new Set(), unordered: new Set(), ignored: new Set() };
 
-/** Serialises a state to canonical text, leaving out irrelevant fields and sorting unordered lists. */
+/** The texts of long lists, such as the pages of a log, which most states of a search share. */
+const longLists = new WeakMap<readonly unknown[], { words: FieldClasses; name: string; text: string }>();
+const LONG_LIST = 16;
+
+/**
+ * Serialises a state to canonical text, leaving out irrelevant fields and sorting unordered lists.
+ * @param data must not change afterwards
+ */
 export function canonical(data: unknown, words: FieldClasses, name = ''): string {
   if (data === undefined) return '';
   // Most leaves are integers, for which `JSON.stringify` is slow.
@@ -57,16 +64,20 @@ function sortedKeys(data: object): string[] {
 }
 
 function listText(list: readonly unknown[], words: FieldClasses, name: string): string {
+  const known = list.length < LONG_LIST ? undefined : longLists.get(list);
+  if (known?.words === words && known.name === name) return known.text;
   const parts: string[] = [];
   const sorted = words.unordered.has(name);
   const inner = `${name}[]`;
   for (let at = 0; at < list.length; at++) {
     // Skip empty elements: sparse lists are common (util/paged.ts).
     if (list[at] === undefined) continue;
-    const text = canonical(list[at], words, inner);
-    parts.push(sorted ? text : `${at}=${text}`);
+    const part = canonical(list[at], words, inner);
+    parts.push(sorted ? part : `${at}=${part}`);
   }
-  return `[${(sorted ? parts.sort() : parts).join(',')}]`;
+  const text = `[${(sorted ? parts.sort() : parts).join(',')}]`;
+  if (list.length >= LONG_LIST) longLists.set(list, { words, name, text });
+  return text;
 }
 
 /** Returns a deep copy with nodes and values permuted. Ignored fields are copied unchanged. */

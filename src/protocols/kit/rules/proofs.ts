@@ -1,5 +1,6 @@
 import type { Check, Checker } from '../proofs/checker.ts';
 import type { Outlook } from '../proofs/outlook.ts';
+import type { FieldClasses } from '../proofs/renaming.ts';
 import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { nameOf, type NodeId } from '../protocol.ts';
 import type { Rules, RulesMessage } from './rules.ts';
@@ -44,16 +45,17 @@ export function outlookOf<Slot, Message extends RulesMessage>(
     unordered,
   }: { readonly news: readonly Message['type'][]; readonly unordered: readonly (keyof Slot & string)[] },
 ): Outlook {
+  const words: FieldClasses = {
+    nodes: new Set(),
+    values: new Set(),
+    unordered: new Set(unordered),
+    ignored: new Set(['config', 'owner', 'count']),
+  };
   return {
     round: () => 0,
     timeouts: (slot) => ({ group: [], favourite: [String(slot)] }),
     model: ({ slot }) => ({
-      words: {
-        nodes: new Set(),
-        values: new Set(),
-        unordered: new Set(unordered),
-        ignored: new Set(['config', 'owner', 'count']),
-      },
+      words,
       asks: () => [],
       within: () => true,
       fires: (timer) => timer === String(slot),

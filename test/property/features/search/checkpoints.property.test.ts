@@ -9,10 +9,13 @@ import type { Run, RunHeader, RunPlace } from '#cluster/setup/run.ts';
 import { runUpTo } from '#cluster/world/place.ts';
 import { ClusterGroup } from '#features/experiments/compare/run/cluster-group.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
+import { forecastRequest } from '#features/search/futures/forecast.ts';
+import { checkpointOf, PathReplayError, withSlotHistory } from '#features/search/explore/replay-path.ts';
 import { RunMoment } from '#features/search/futures/moment.ts';
 import type { RunPrefix, SearchRequest } from '#features/search/job.ts';
 import { searchJob } from '#features/search/search-job.ts';
 import { mutantsOf, protocolOf, protocols } from '#protocols/kits.ts';
+import { explorableHere } from '#protocols/proofs.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
@@ -29,7 +32,7 @@ const STATES_MAX = 100;
 
 /** `times` has the time of each event. */
 type Ended = Run & { readonly end: RunPlace; readonly times: readonly number[] };
-type Question = 'outlook' | 'decision' | 'adversary';
+type Question = SearchRequest['type'];
 
 const endOf = ({ scheduler: { now, log } }: InlineCluster): RunPlace => ({ at: now, seq: log.seq });
 
@@ -80,15 +83,20 @@ function branched(run: Ended, replayer: Replayer, random: Random): Ended {
 function answerOf(type: Question, from: RunPrefix, slot: number): unknown {
   const request = { type, protocol: from.header.protocol, from, slot, statesMax: STATES_MAX, steps: 2 };
   try {
-    return runJobInline(searchJob(request as SearchRequest));
+    const { findings, result } = runJobInline(
+      searchJob(type === 'explore' ? forecastRequest(from, slot, 10 * STATES_MAX) : (request as SearchRequest)),
+    );
+    // The size of the search's tables, and the situations that it has come by, are no part of the answer.
+    const counts = result.progress.counts.filter(({ name }) => name !== 'bytes');
+    return { findings, result: { ...result, progress: counts, sometimes: [] } };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof Refusal || error instanceof PathReplayError)) throw error;
     return error.message;
   }
 }
 
 function withCheckpoints(from: RunPrefix, replayer: Replayer, type: Question, slot: number): RunPrefix {
-  return { ...from, checkpoints: structuredClone(replayer.checkpointsFor(from, from.end!, slot, type === 'outlook')) };
+  return { ...from, checkpoints: structuredClone(replayer.checkpointsFor(from, from.end!, { type, slot })) };
 }
 
 /** Asks at random events, mostly about the slots around the latest decision. @returns how many had checkpoints */
@@ -104,6 +112,7 @@ function compareAnswers(run: Ended, replayer: Replayer, random: Random, count = 
       ['decision', Math.min(slot, latest || 1)],
     ];
     if (asked === 0) questions.push(['outlook', latest || 1]);
+    if (explorableHere.includes(run.header.protocol)) questions.push(['explore', nextItem(random, [slot, slot, 0])]);
     if (asked === 2) questions.push(['adversary', latest + 1]);
     for (const [type, about] of questions) {
       const near = withCheckpoints(from, replayer, type, about);
@@ -157,8 +166,8 @@ describe.each(protocols)('in $title', ({ name: protocol }) => {
         ['decision', latest],
         ['outlook', latest + 1],
       ] as const) {
-        const checkpoints = structuredClone(group.checkpointsFor(0, slot));
-        expect(checkpoints[0]).toMatchObject({ isBeforeSlot: true });
+        const checkpoints = structuredClone(group.checkpointsFor(0, { type, slot }));
+        expect(checkpoints[0]!.past).not.toBeNull();
         expect(answerOf(type, { ...from, checkpoints }, slot)).toEqual(answerOf(type, from, slot));
       }
     }
@@ -172,6 +181,42 @@ describe.each(protocols)('in $title', ({ name: protocol }) => {
     }
   });
 });
+
+// Two-phase commit has no votes to count, and aborts a transaction that stalls.
+describe.each(protocols.filter(({ votes }) => votes !== undefined))('after a long stall in $title', ({ name }) => {
+  it('a question about the stalled slot replays only the end of the stall, with the same answer', SLOW, () => {
+    const { cluster, slot } = stalled(name);
+    const replayer = new Replayer({ protocolOf, spacing: 1 });
+    const ask = (type: Question): void => {
+      const from = { ...cluster.run(), end: endOf(cluster), settled: true };
+      finish(replayer.load(from, from.end, 1, null));
+      const near = withCheckpoints(from, replayer, type, slot);
+      const start = checkpointOf(withSlotHistory(near));
+      expect(from.end.seq - start!.seq, type).toBeLessThan(1500);
+      expect(answerOf(type, near, slot), type).toEqual(answerOf(type, from, slot));
+    };
+    ask('outlook');
+    ask('adversary');
+    if (protocolOf(cluster.scheduler.header).votes!.log) ask('explore');
+    cluster.command({ type: 'partition', groups: [[...cluster.scheduler.actors]] });
+    while (cluster.scheduler.slotNext <= slot) cluster.step();
+    ask('decision');
+  });
+});
+
+/** Returns a run that loses every packet from the first vote in a slot on, for 4,000 events. */
+function stalled(protocol: string): { cluster: InlineCluster; slot: number } {
+  const start = new InlineCluster(defaultRun({ protocol, nodes: 5 }, 1).header);
+  start.runUntil(22_000_000);
+  const moment = RunMoment.at({ ...start.run(), end: endOf(start) });
+  const { cluster } = moment;
+  const slot = Math.max(...moment.world.chosen.keys()) + 1;
+  while (!(moment.world.votes!.log ?? moment.world.votes!).slots.has(slot)) cluster.step();
+  cluster.command({ type: 'partition', groups: cluster.scheduler.actors.map((node) => [node]) });
+  cluster.runEvents(4000);
+  expect(moment.decided(slot)).toEqual([]);
+  return { cluster, slot };
+}
 
 /** Returns how many events each question replays, summed over moments near the end of a run. */
 function costsAfter(protocol: string, events: number): number[] {

@@ -1,7 +1,7 @@
 import { CommandError, isHandCommand, type Command } from '#cluster/commands/commands.ts';
 import type { EarlierEvents } from '#cluster/events/frames.ts';
 import { readEvents, splitEvents, type PackedEvents } from '#cluster/events/packed-events.ts';
-import { checkpointsForSlot, type SlotCheckpoint } from '#cluster/replay/slot-checkpoints.ts';
+import { checkpointsFor, type SlotCheckpoint, type SlotQuestion } from '#cluster/replay/slot-checkpoints.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { applyEvent, forkWorld } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
@@ -108,20 +108,16 @@ export class ClusterGroup {
   }
 
   /** Returns the checkpoints of a cluster from which a question about a slot starts. */
-  checkpointsFor(index: number, slot: number): SlotCheckpoint[] {
-    const { seq } = this.clusters[index]!.measures.world;
+  checkpointsFor(index: number, question: SlotQuestion): SlotCheckpoint[] {
+    const { cluster } = this.clusters[index]!;
+    const end = { at: cluster.now, seq: cluster.scheduler.log.seq };
     const all = this.moments.map(({ clusters }) => {
-      const {
-        checkpoint,
-        measures: { world },
-        begun,
-      } = clusters[index]!;
-      return { at: checkpoint.scheduler.now, seq: world.seq, cluster: checkpoint, world, begun };
+      const { checkpoint, measures, history } = clusters[index]!;
+      const { world } = measures;
+      return { at: checkpoint.scheduler.now, seq: world.seq, cluster: checkpoint, world, history };
     });
-    return checkpointsForSlot(
-      all.filter((one) => one.seq < seq),
-      slot,
-    );
+    const earlier = all.filter(({ seq }) => seq < end.seq);
+    return checkpointsFor(earlier, cluster.run(), end, question);
   }
 
   private momentBefore(index: number, seq: number): number {

@@ -10,7 +10,7 @@ import type { RunEvent } from '#cluster/events/events.ts';
 import { applyView } from '#cluster/world/world.ts';
 import { InlineCluster, type ClusterCheckpoint, type InlineOptions } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
-import { begunAfter, NO_SLOTS, type BegunSlots } from '#cluster/replay/slot-checkpoints.ts';
+import { SlotHistorian, type SlotHistory } from '#cluster/replay/slot-history.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Expected } from '#scenario/expect.ts';
 import { countUpTo } from '#util/bisect.ts';
@@ -27,7 +27,7 @@ export interface ComparedStart {
 export interface ClusterMoment {
   readonly checkpoint: ClusterCheckpoint;
   readonly measures: Measures;
-  readonly begun: BegunSlots;
+  readonly history: SlotHistory;
 }
 
 export type SavedRun = Pick<RunFile, 'run' | 'end' | 'digest'>;
@@ -42,7 +42,7 @@ export class ComparedCluster {
   /** Called with each event, once it is measured. */
   onEvent: ((event: RunEvent) => void) | null = null;
   private mark: LogMark;
-  private begun: BegunSlots;
+  private readonly historian: SlotHistorian;
   private readonly stale = new Set<NodeId>();
 
   constructor(
@@ -57,7 +57,7 @@ export class ComparedCluster {
         ? new InlineCluster(header, options)
         : InlineCluster.resume({ header, journal: [...from.journal] }, from.checkpoint, options);
     this.measures = from?.measures.copy() ?? new Measures(header);
-    this.begun = from?.begun ?? NO_SLOTS;
+    this.historian = new SlotHistorian(this.cluster.scheduler.protocol, from?.history);
     this.mark = this.cluster.scheduler.log.mark();
   }
 
@@ -102,14 +102,14 @@ export class ComparedCluster {
   }
 
   takeEvents(): void {
-    const { log, protocol } = this.cluster.scheduler;
+    const { log } = this.cluster.scheduler;
     if (log.seq === this.mark.seq) return;
     const events = log.since(this.mark);
     if (events === null) throw new Error('the event log dropped events before they were measured');
     this.mark = log.mark();
     for (const event of readEvents(events)) {
       this.measures.take(event);
-      this.begun = begunAfter(this.begun, event, protocol);
+      this.historian.take(event);
       this.onEvent?.(event);
       if ('node' in event) this.stale.add(event.node);
     }
@@ -128,7 +128,8 @@ export class ComparedCluster {
 
   checkpoint(): ClusterMoment {
     this.refreshViews();
-    return { checkpoint: this.cluster.checkpoint(), measures: this.measures.copy(), begun: this.begun };
+    const { cluster, measures, historian } = this;
+    return { checkpoint: cluster.checkpoint(), measures: measures.copy(), history: historian.save(measures.world) };
   }
 
   get marks(): readonly DigestMark[] {

@@ -182,7 +182,7 @@ export class LiveComparison {
         this.assertCluster(argument.cluster);
         return {
           ...runOf(this.shown.clusters[argument.cluster]!),
-          checkpoints: this.shown.checkpointsFor(argument.cluster, argument.slot),
+          checkpoints: this.shown.checkpointsFor(argument.cluster, argument.question),
         };
       case 'whole':
         return { runs: this.live.clusters.map(runOf), shown: this.past?.now ?? null };

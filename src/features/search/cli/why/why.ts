@@ -1,19 +1,20 @@
 import { basisText, outcomeText, futureVerdict, futurePathText, paperText } from '#features/search/futures/answer.ts';
 import { canChangeJob, OUTLOOK_STATES_MAX } from '#features/search/futures/can-change.ts';
-import { finish, replay } from '#cluster/inline/replay.ts';
+import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts';
+import { finish, replayTo } from '#cluster/inline/replay.ts';
+import { checkpointsFor, type RunCheckpoint } from '#cluster/replay/slot-checkpoints.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import type { OpenedRun } from '#scenario/run-file.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
-import { watchOf } from '#scenario/digest-watch.ts';
 import { EXIT_OK } from '#session/launch/exit-codes.ts';
-import { replayInline } from '#session/terminal/drive/inline.ts';
 import { write } from '#session/terminal/output.ts';
 import type { WhyOptions } from './options.ts';
 import { inputName } from '#session/terminal/files/input.ts';
 import { runUpTo, stepAtEnd } from '#cluster/world/place.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 import { openPlayedRun, placeOfOption } from '#session/terminal/files/played-run.ts';
+import { checkedReplay } from './checked-replay.ts';
 import { electionsReport } from './elections.ts';
 
 /** @throws Refusal if the file cannot be read or replayed, or ends before `--at` or `--step`. */
@@ -36,11 +37,14 @@ export async function why(options: WhyOptions): Promise<number> {
       `--at: ${name} ends at ${ending}, before ${given / 1_000_000} s${last === null ? '' : '; use --step'}`,
     );
   }
-  if (!(await isExact(opened)))
+  const kept = await checkedReplay(opened, given ?? Infinity, slot ?? 0);
+  if (kept === null)
     throw new UsageError(`${name} does not replay exactly; synod replay ${name} says where it differs`);
 
   const asked =
-    options.step === null ? runAtTime(opened, given) : runUpTo(run, placeOfOption(opened, options.step, name));
+    options.step === null
+      ? runAtTime(opened, given, kept.at(-1))
+      : runUpTo(run, placeOfOption(opened, options.step, name));
   const from = { ...asked, settled: true };
   const step = options.step ?? stepAtEnd(asked.journal);
   const place = { at: given ?? asked.end.at, ...(step !== null && { step }) };
@@ -49,7 +53,9 @@ export async function why(options: WhyOptions): Promise<number> {
     return EXIT_OK;
   }
   const { protocol } = run.header;
-  const answer = finish(canChangeJob({ type: 'outlook', protocol, from, slot, statesMax: OUTLOOK_STATES_MAX })).answer!;
+  const question = { type: 'outlook', slot } as const;
+  const near = { ...from, checkpoints: checkpointsFor(kept, asked, asked.end, question) };
+  const answer = finish(canChangeJob({ ...question, protocol, from: near, statesMax: OUTLOOK_STATES_MAX })).answer!;
   const face = faceOf({ name: protocol });
   const [verdict, basis] = [futureVerdict(face, answer), basisText(face, answer)];
   if (json) {
@@ -65,20 +71,12 @@ export async function why(options: WhyOptions): Promise<number> {
   return EXIT_OK;
 }
 
-/** Returns the run up to the last event of an instant (µs); for `null`, all of it. */
-function runAtTime({ run, end }: OpenedRun, at: number | null): ReturnType<typeof runUpTo> {
+/** Returns the run up to the last event of an instant (µs); for `null`, all of it. @param start before that event */
+function runAtTime({ run, end }: OpenedRun, at: number | null, start?: RunCheckpoint): ReturnType<typeof runUpTo> {
   if (at === null || at === end.at) return { ...run, end };
-  const { now, scheduler } = replay({ ...run, journal: run.journal.filter((entry) => entry.at <= at) }, at + 1);
-  return runUpTo(run, { at: now, seq: scheduler.log.seq });
-}
-
-async function isExact(opened: OpenedRun): Promise<boolean> {
-  const watch = watchOf(opened);
-  const { divergence } = await replayInline({
-    run: opened.run,
-    end: opened.end,
-    enough: () => watch.difference !== null,
-    listener: { events: (packed) => watch.take(packed), problem: () => {} },
-  });
-  return divergence === null && watch.difference === null;
+  const cluster = start ? InlineCluster.resume(run, start.cluster as ClusterCheckpoint) : new InlineCluster(run.header);
+  const journal = run.journal.filter((entry) => entry.at <= at);
+  finish(replayTo(cluster, journal, null));
+  cluster.runUntil(at + 1);
+  return runUpTo(run, { at: cluster.now, seq: cluster.scheduler.log.seq });
 }

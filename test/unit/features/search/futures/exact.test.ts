@@ -215,7 +215,7 @@ describe('where the paper allows more', () => {
     [66, true],
   ])('logs of %i entries end the search before its limit of states: %s', SLOW, (length, endsEarly) => {
     const log = Array<number>(length).fill(1);
-    const cluster = futureFrom(momentIn('raft', 5, logs(log, log, [], [], []), 0));
+    const { cluster } = futureFrom(momentIn('raft', 5, logs(log, log, [], [], []), 0));
     const budget = { ...stateBudget(300), bulkLeft: 1 };
     finish(shortestPath(cluster, 1, { besides: ['A', 'no-op'] }, budget, () => ({ done: null, counts: [] })));
     expect([budget.left <= 0, budget.looked < 300]).toEqual([true, endsEarly]);
