@@ -3,7 +3,7 @@
  * then cached (`step` is deterministic: rule 3 of the protocol contract). A global state is one ID per node, since the
  * messages in flight are the other nodes' outputs.
  */
-import type { NodeId } from '#protocols/kit/protocol.ts';
+import { ProtocolError, type NodeId } from '#protocols/kit/protocol.ts';
 import { labelInput, labelText, renamedCore, renamedSaying, type SearchLabel } from './labels.ts';
 import type { PropertyViolation, SearchModel, StepAction, ObservedOutput } from '#protocols/kit/proofs/model.ts';
 import { canonical, type Renaming } from '#protocols/kit/proofs/renaming.ts';
@@ -229,7 +229,9 @@ export class Locals {
   }
 
   #crashed(local: number): Transition {
-    return this.#transitions(local, this.#crash, null)[0]!;
+    const [crashed] = this.#transitions(local, this.#crash, null);
+    if (crashed === undefined) throw new ProtocolError('slot', 'the logs go on too far past it; search a later one');
+    return crashed;
   }
 
   /** Transitions with a crash inside the step, omitting those equivalent to a crash before it. */

@@ -182,6 +182,25 @@ describe.each(protocols)('in $title', ({ name: protocol }) => {
   });
 });
 
+it('the forecast finds the same disagreement from a checkpoint, when a majority has lost its disks', SLOW, () => {
+  const cluster = new InlineCluster(defaultRun({ protocol: 'paxos', nodes: 3 }, 1).header);
+  cluster.runUntil(100_000_000);
+  const slot = cluster.scheduler.slotNext - 1;
+  cluster.command({ type: 'client', settings: { enabled: false } });
+  for (const node of [1, 2]) cluster.command({ type: 'crash', node, point: 'now' });
+  cluster.runUntil(110_000_000);
+  for (const node of [1, 2]) cluster.command({ type: 'restart', node, disk: 'erased' });
+  cluster.runUntil(cluster.now + 1);
+  const from = { ...cluster.run(), end: endOf(cluster), settled: true };
+  const replayer = new Replayer({ protocolOf, spacing: 1 });
+  finish(replayer.load(from, from.end, 1, null));
+  const near = withCheckpoints(from, replayer, 'explore', slot);
+  expect(from.end.seq - checkpointOf(withSlotHistory(near))!.seq).toBeLessThan(from.end.seq / 2);
+  const [found, expected] = [near, from].map((one) => runJobInline(searchJob(forecastRequest(one, slot, 50_000))));
+  expect(found!.findings[0]!.violation.check).toBe('Agreement');
+  expect(found!.findings).toEqual(expected!.findings);
+});
+
 // Two-phase commit has no votes to count, and aborts a transaction that stalls.
 describe.each(protocols.filter(({ votes }) => votes !== undefined))('after a long stall in $title', ({ name }) => {
   it('a question about the stalled slot replays only the end of the stall, with the same answer', SLOW, () => {

@@ -1,17 +1,22 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { EventLog } from '#cluster/events/event-log.ts';
 import { whyCommand } from '#features/search/cli/why/options.ts';
 import { why } from '#features/search/cli/why/why.ts';
+import { play } from '#test/bench/growth/uses.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const FIGURE_8 = fileURLToPath(new URL('../../../../../released/engine-4/figure-8.synod', import.meta.url));
 
 afterEach(() => void vi.restoreAllMocks());
 
-async function printed(args: string): Promise<string> {
+async function printed(args: string, file = FIGURE_8): Promise<string> {
   let text = '';
   vi.spyOn(process.stdout, 'write').mockImplementation((chunk) => ((text += String(chunk)), true));
-  expect(await why(whyCommand.read([FIGURE_8, ...args.split(' ')]))).toBe(0);
+  expect(await why(whyCommand.read([file, ...args.split(' ')]))).toBe(0);
   return text;
 }
 
@@ -46,4 +51,17 @@ it('synod why --elections names the leaders of figure 8, and a refusal by the el
   expect(elections.filter(({ outcome }) => outcome === 'won').map(({ candidate }) => candidate)).toEqual([1, 5, 1, 5]);
   expect(await printed('--elections --at 13')).not.toContain('term 4');
   expect(await printed('--elections')).toContain('n3 refused. The candidate’s log was behind.');
+});
+
+it.each(['--slot 200', '--slot 170 --at 800'])('synod why %s replays a long file only once', SLOW, async (args) => {
+  const folder = mkdtempSync(join(tmpdir(), 'synod-why-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const { events, saved } = await play(
+    'synod: 1\ntitle: Long\nprotocol: paxos\nnodes: 5\nclient: { enabled: true }\nuntil: 900 s\n',
+  );
+  writeFileSync(join(folder, 'long.synod'), saved);
+  const written = vi.spyOn(EventLog.prototype, 'end');
+  expect(JSON.parse(await printed(`${args} --json`, join(folder, 'long.synod')))).toMatchObject({ canChange: true });
+  expect(events).toBeGreaterThan(25_000);
+  expect(written.mock.calls.length).toBeLessThan(1.5 * events);
 });
