@@ -133,8 +133,12 @@ export class Announcer {
     );
     const added = [...world.nodes.keys()].filter((node) => !this.up.has(node)).map(nodeChanges.added);
     const gone = [...this.up.keys()].filter((node) => !world.nodes.has(node)).map(nodeChanges.removed);
-    const crashes = changed.map(({ node, up, error, isStopped }) =>
-      up ? nodeChanges.restarted(node) : isStopped ? nodeChanges.stopped(node) : nodeChanges.crashed(node, error ?? ''),
+    const crashes = changed.map(({ node, up, error, exception, isStopped }) =>
+      up
+        ? nodeChanges.restarted(node)
+        : isStopped
+          ? nodeChanges.stopped(node)
+          : nodeChanges.crashed(node, { error: error ?? '', exception }),
     );
     return [...added, ...gone, ...crashes].map((sentence) => `${sentence}.`);
   }

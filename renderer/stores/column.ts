@@ -1,8 +1,7 @@
 /** What stands beside the stage: the side, with one panel at a time, and the card of a task or a finding. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { FINDING_TITLE } from '#view/text/finding-title.ts';
-import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
+import { readStored } from '#protocols/program/stored-text.ts';
 import { isSameRun } from '../run/same-run.ts';
 import { useChecks } from './checks.ts';
 import { useTimeline } from './timeline.ts';
@@ -12,7 +11,6 @@ import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
 import { useByHand } from './by-hand.ts';
 import { useStepEditor } from './step-editor.ts';
-import { withoutTable } from '#protocols/program/label-account.ts';
 
 export const useColumn = defineStore('column', () => {
   const run = useRun();
@@ -28,8 +26,9 @@ export const useColumn = defineStore('column', () => {
   /** What `synod test` printed about this finding. A retry keeps the text, which then describes the earlier run. */
   const account = computed(() => {
     const { title = '', about = '' } = run.session ?? {};
-    if (run.program === null || !FINDING_TITLE.test(title)) return [];
-    return (run.face.phases ? withoutTable(about) : about).split('\n').filter(Boolean);
+    if (run.program === null || readStored(title).kind !== 'finding') return [];
+    const stored = readStored(about);
+    return (run.face.phases && stored.kind === 'ballot-table' ? stored.rest : about).split('\n').filter(Boolean);
   });
   /** A program's failure that no live check reports. It may yet recover, so only a paused run is interrupted. */
   const incident = computed(() => {
@@ -41,7 +40,8 @@ export const useColumn = defineStore('column', () => {
   });
   /** The first entry that the server of a Recovery finding lacks, once another has committed it. */
   const missingEntry = computed(() => {
-    const slot = missingIndexIn(account.value[0] ?? '');
+    const stored = readStored(account.value[0] ?? '');
+    const slot = stored.kind === 'laggard' ? stored.missing : 0;
     return slot > 0 && (run.past === null || run.world?.chosen.has(slot))
       ? { slot, seq: 0, note: 'catching up stops here' }
       : undefined;

@@ -17,7 +17,6 @@ import { GO_RELEASES, goPrograms } from '#build/setup/go.mjs';
 import { root } from '#build/setup/paths.mjs';
 import { runtimeOverlay } from '#features/programs/go-lab/runtime.ts';
 import { labWarningsIn, milestonesIn } from '#features/fuzz/test/go-lab-output.ts';
-import { COURSE_RULE } from '#protocols/program/go-lab/course.ts';
 import { openRunFile } from '#scenario/run-file.ts';
 import { follow, GO_PAGES } from '../manual/follow.ts';
 import { pages } from '../manual/pages.ts';
@@ -189,7 +188,7 @@ describe("the course's rules", () => {
     lab(year, 'replicates', edit);
     const { code, text } = await run(HEALTHY);
     expect(text).toContain(message);
-    expect(text).toContain(COURSE_RULE);
+    expect(text).toContain("This is a rule of the course's tester, not of Raft.");
     expect(code).toBe(8);
   });
 

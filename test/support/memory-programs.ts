@@ -24,7 +24,7 @@ interface Io {
 
 /**
  * A program is called with the `init` message, which the harness answers, and returns the handler of all later
- * messages. An exception ends the simulated process.
+ * messages. An exception ends the simulated process, and its field `exception` is the one that Synod finds.
  */
 export type MemoryProgram = (io: Io, init: Line) => (message: Line) => void;
 
@@ -44,6 +44,7 @@ export function memoryPrograms(mode: ProgramMode, program: MemoryProgram): Progr
       started.push(own);
       const [stdout, stderr, batch]: [string[], string[], string[]] = [[], [], []];
       let error: string | null = null;
+      let details: Pick<ProcessOutput, 'exception'> = {};
       let handle: ReturnType<MemoryProgram> | undefined;
       const io: Io = {
         send: (dest, body, src) => io.raw(JSON.stringify({ src, dest, body })),
@@ -52,7 +53,7 @@ export function memoryPrograms(mode: ProgramMode, program: MemoryProgram): Progr
         print: (line) => stdout.push(line),
         log: (line) => stderr.push(line),
       };
-      const read = (): ProcessOutput => ({ stdout: stdout.splice(0), stderr: stderr.splice(0), error });
+      const read = (): ProcessOutput => ({ stdout: stdout.splice(0), stderr: stderr.splice(0), error, ...details });
       function write(line: string): void {
         own.lines.push(line);
         const message = JSON.parse(line) as Line;
@@ -63,7 +64,8 @@ export function memoryPrograms(mode: ProgramMode, program: MemoryProgram): Progr
           } else handle(message);
           if (mode === 'lock-step') stdout.push(`[${batch.splice(0).join(',')}]`);
         } catch (thrown) {
-          error = (thrown as Error).message;
+          const { message: text, exception } = thrown as Error & typeof details;
+          [error, details] = [text, exception ? { exception } : {}];
         }
       }
       return { write, read, answer: read, kill: () => (own.isKilled = true) };

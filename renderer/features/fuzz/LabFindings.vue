@@ -24,8 +24,21 @@ async function open(finding: LabFinding): Promise<void> {
 function name({ headline, seed }: LabFinding): string {
   return `${headline}${seed === null ? '' : `, seed ${seed}`}`;
 }
-/** The rows of a table in an explanation, whose columns need a fixed-width font. */
-const TABLE = /\n((?: {2}\S+ +\| .*\n){2,})/;
+
+/** Joins the lines of one kind. Tables and code need a fixed-width font. */
+function partsOf({ violation, kinds }: LabFinding) {
+  const [plain, timed] = [violation.text, withMoments(violation.text)].map((text) => text.split('\n'));
+  const parts: { readonly isFixed: boolean; text: string }[] = [];
+  for (const [i, kind] of kinds.entries()) {
+    if (kind === 'terminal') continue;
+    const isFixed = kind === 'table' || kind === 'code';
+    const text = (isFixed ? plain : timed)![i]!;
+    if (parts.at(-1)?.isFixed === isFixed) parts.at(-1)!.text += `\n${text}`;
+    else parts.push({ isFixed, text });
+  }
+  return parts;
+}
+
 const isWindows = navigator.platform.startsWith('Win');
 </script>
 
@@ -38,9 +51,9 @@ const isWindows = navigator.platform.startsWith('Win');
           >seed {{ finding.seed }}</span
         >
       </p>
-      <template v-for="(part, i) in withMoments(finding.violation.text).split(TABLE)" :key="i">
-        <pre v-if="i % 2 === 1" class="table mono selectable" tabindex="0">{{ part }}</pre>
-        <p v-else class="text selectable">{{ part }}</p>
+      <template v-for="({ isFixed, text }, i) in partsOf(finding)" :key="i">
+        <pre v-if="isFixed" class="table mono selectable" tabindex="0">{{ text }}</pre>
+        <p v-else class="text selectable">{{ text }}</p>
       </template>
       <p class="size small-print flex-row flex-wrap">
         <span v-if="finding.before !== null"><span class="sr-only">was: </span>{{ sizeText(finding.before) }}</span>
@@ -93,7 +106,7 @@ const isWindows = navigator.platform.startsWith('Win');
 li {
   display: grid;
   gap: 2px;
-  padding: var(--space-3) var(--space-4) var(--space-2);
+  padding: var(--space-3) var(--space-4) 0;
   border: 1px solid var(--line);
   border-radius: var(--radius-3);
 }
@@ -130,9 +143,15 @@ li {
   color: var(--text);
 }
 
+/* A long explanation must not push them out of sight. */
 .buttons {
+  position: sticky;
+  bottom: 0;
   gap: var(--space-1);
   margin-top: var(--space-2);
+  padding-block: var(--space-2);
+  border-top: 1px solid var(--line);
+  background: var(--surface);
 }
 
 .more {

@@ -97,6 +97,12 @@ const empty = {
       </div>
     </div>
     <LabFindings v-if="job.findings.length > 0" :job="job" @opened="$emit('opened')" />
+    <section v-for="{ title, items } in verdict.lists" :key="title" :aria-label="title">
+      <h3>{{ title }}</h3>
+      <ul class="caveats selectable">
+        <li v-for="item in items" :key="item">{{ item }}</li>
+      </ul>
+    </section>
     <section v-if="job.sometimes.length > 0" aria-label="Expected in at least one run">
       <h3>Expected in at least one run</h3>
       <ul class="sometimes">
@@ -126,7 +132,8 @@ const empty = {
   justify-content: space-between;
 }
 
-.verdict .selectable {
+.verdict .selectable,
+.caveats {
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
@@ -236,6 +243,12 @@ dt {
 h3 {
   margin-bottom: var(--space-1);
   font-weight: 600;
+}
+
+.caveats {
+  padding-left: var(--space-4);
+  color: var(--text-2);
+  list-style: disc;
 }
 
 .sometimes {

@@ -12,11 +12,14 @@ export interface LabVerdict {
   readonly tone: 'ok' | 'danger' | 'warn' | 'plain';
   readonly title: string;
   readonly text: string;
+  /** What qualifies the verdict. */
+  readonly lists?: readonly { readonly title: string; readonly items: readonly string[] }[];
 }
 
 /** Formats the protocol, mutant and scope, such as `2,000 runs from seed 1`. */
 export function requestText(request: LabRequest): string {
-  if (request.type === 'test') return `${request.program.command}: up to ${latencyText(request.seconds * 1_000_000)}`;
+  if (request.type === 'test')
+    return `${request.program.command}: ${request.mode === 'lock-step' ? 'up to' : 'about'} ${latencyText(request.seconds * 1_000_000)}`;
   if (request.type === 'fuzz' && request.program) return `${request.program.command}: ${runsText(request)}`;
   const broken = request.mutant === null ? '' : `, ${request.mutant}`;
   return `${protocolNamed(request.protocol).title}${broken}: ${request.type === 'fuzz' ? runsText(request) : scopeText(request)}`;
@@ -67,13 +70,16 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
     const hasFailed = test?.stages.some(({ state }) => state === 'failed');
     return { tone: 'plain', title: hasFailed ? 'Shrinking the finding' : 'No violation so far', text: '' };
   }
-  const { verdict, reached, unchecked, warnings } = test;
-  const [title = '', text = ''] = test.text.split(/: (.*)/s);
-  const tone = verdict === 'passed' ? 'ok' : verdict === 'incomplete' ? 'warn' : 'danger';
+  const { verdict, words, reached, unchecked, warnings } = test;
+  const lists = [
+    { title: 'Warnings', items: warnings },
+    { title: 'Not checked', items: unchecked },
+  ];
   return {
-    tone,
-    title,
-    text: [capital(text), reached && reachedText(reached), ...unchecked, ...warnings].filter(Boolean).join('\n'),
+    tone: verdict === 'passed' ? 'ok' : verdict === 'incomplete' ? 'warn' : 'danger',
+    title: words!.outcome,
+    text: [capital(words!.reason), reached && reachedText(reached)].filter(Boolean).join('\n'),
+    lists: lists.filter(({ items }) => items.length > 0),
   };
 }
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
+import { readStored } from '#protocols/program/stored-text.ts';
 import { idOf, nameOf } from '#protocols/kit/protocol.ts';
 import UiSelect from '#renderer/components/UiSelect.vue';
 import { useChecks } from '#renderer/stores/checks.ts';
@@ -20,8 +21,9 @@ const checks = useChecks();
 const timeline = useTimeline();
 /** The servers that the run's first failure names, as `n1, n3`; empty without one. */
 const involved = computed(() => {
-  const named: readonly string[] =
-    checks.known[0]?.text.match(/\bn\d+\b/g) ?? timeline.incident?.servers.map(idOf) ?? [];
+  const stored = readStored(checks.known[0]?.text ?? '');
+  const violators = stored.kind === 'other' ? stored.servers : [];
+  const named = violators.length > 0 ? violators : (timeline.incident?.servers.map(idOf) ?? []);
   return run.nodes
     .filter((node) => named.includes(idOf(node)))
     .map(nameOf)

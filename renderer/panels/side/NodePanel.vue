@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** A server or client: its actions, the state of each role, and its log. Memory and disk take the log's place. */
 import { computed, ref, useTemplateRef, watch } from 'vue';
+import { withTrace } from '#protocols/program/exception.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { roleStates } from '#view/model/node-log/role-states.ts';
@@ -27,8 +28,8 @@ const selection = useSelection();
 const node = stableObject(() => {
   const world = selection.node === null ? undefined : run.world?.nodes.get(selection.node);
   if (world === undefined) return null;
-  const { node, up, isStopped, error } = world;
-  return { node, up, isStopped, error };
+  const { node, up, isStopped, error, exception } = world;
+  return { node, up, isStopped, error: error && withTrace({ error, exception }) };
 });
 const states = stableList(
   () => (run.world === null || selection.node === null ? [] : roleStates(run.world, run.protocol, selection.node)),

@@ -16,6 +16,9 @@ import { regionNameSchema } from '../setup/deployment.ts';
 export { CommandError } from './command-error.ts';
 
 export const ERROR_LENGTH_MAX = 2000;
+const excerpt = z.string().max(ERROR_LENGTH_MAX);
+/** The exception that ended a program's process. */
+const exception = z.strictObject({ error: excerpt, place: excerpt, source: excerpt }).optional();
 
 const nodeSchema = z.int().min(1).max(ACTORS_MAX);
 const serverSchema = z.int().min(1).max(NODES_MAX);
@@ -122,7 +125,7 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
     /** Updates the protocol's configuration in all nodes, including those that restart later. */
     z.strictObject({ type: z.literal('configure'), config: plain }),
     /** A node's thread died. Only the host writes this command, so that the death replays. */
-    z.strictObject({ type: z.literal('died'), node, error: z.string().max(ERROR_LENGTH_MAX) }),
+    z.strictObject({ type: z.literal('died'), node, error: z.string().max(ERROR_LENGTH_MAX), exception }),
     /**
      * A user's program's output, written by the host. In lock-step it answers the next step: `error` crashes the server
      * in that step, and `differs` records that another process answered differently.
@@ -133,6 +136,7 @@ function commandsWith(node: z.ZodType<NodeId>, server: z.ZodType<NodeId>) {
       stdout: z.array(z.string()).optional(),
       stderr: z.array(z.string()).optional(),
       error: z.string().optional(),
+      exception,
       differs: z.string().optional(),
     }),
   ]);

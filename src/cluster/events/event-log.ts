@@ -11,7 +11,7 @@ import { Digest, DIGEST_MARK_EVENTS, type DigestMark, type DigestState } from '.
 import { lossCauses, type LossCause } from '../network/packet.ts';
 import { waitCauses } from '../network/tcp/events.ts';
 import type { Direction, Groups } from '../network/topology.ts';
-import { endPoints, eventTypes, type DiskAtStart, type EventBody, type EventType } from './events.ts';
+import { endPoints, HAS_EXCEPTION, eventTypes, type DiskAtStart, type EventBody, type EventType } from './events.ts';
 import { diskStates, PROGRESS_SCALE, type PackedEvents } from './packed-events.ts';
 
 export { readEvents, splitEvents, type PackedEvents } from './packed-events.ts';
@@ -196,8 +196,9 @@ export class EventLog {
         break;
       case 'crash':
         w.byte(event.node);
-        w.byte(endPoints.indexOf(event.point));
+        w.byte(endPoints.indexOf(event.point) | (event.exception ? HAS_EXCEPTION : 0));
         w.text(event.error);
+        if (event.exception) for (const part of ['error', 'place', 'source'] as const) w.text(event.exception[part]);
         break;
       case 'partition':
         writeGroups(w, event.groups);

@@ -7,6 +7,7 @@
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { RecordedEffect } from '#protocols/kit/effects.ts';
 import type { Json, NodeId, Reply, Saved } from '#protocols/kit/protocol.ts';
+import type { ProgramException } from '#protocols/kit/programs.ts';
 import type { Obstacle } from '#protocols/kit/obstacle.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import type { LossCause } from '../network/packet.ts';
@@ -23,6 +24,8 @@ export type CrashPoint = (typeof crashPoints)[number];
 /** How a node's process can end, indexed by the encoded number. */
 export const endPoints = [...crashPoints, 'orderly'] as const;
 export type EndPoint = (typeof endPoints)[number];
+/** Set in the packed point of a crash if its exception follows its error. */
+export const HAS_EXCEPTION = 0x80;
 
 /**
  * The state of the disk at a restart: intact, without its last save, with that save torn (see disk.ts), or empty. All
@@ -88,7 +91,13 @@ export type EventBody =
   /** A leader hands over before an orderly stop. Its `crash` follows later. */
   | { readonly type: 'stopping'; readonly node: NodeId }
   /** `error` is the exception that ended the thread; empty for a commanded crash. */
-  | { readonly type: 'crash'; readonly node: NodeId; readonly point: EndPoint; readonly error: string }
+  | {
+      readonly type: 'crash';
+      readonly node: NodeId;
+      readonly point: EndPoint;
+      readonly error: string;
+      readonly exception?: ProgramException;
+    }
   /** `groups` is the partition after the server was added or removed. */
   | { readonly type: 'added'; readonly node: NodeId; readonly groups: Groups }
   | { readonly type: 'removed'; readonly node: NodeId; readonly groups: Groups }

@@ -1,4 +1,5 @@
 /** The words for faults and other interventions, from a full sentence down to a label. */
+import type { ProcessFailure } from '#protocols/kit/programs.ts';
 import { withoutTrace } from '#protocols/program/exception.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
@@ -51,12 +52,14 @@ export const nodeChanges = {
   removed: (node: NodeId) => `${nameOf(node)} was removed`,
   restarted: (node: NodeId) => `${nameOf(node)} restarted`,
   stopped: (node: NodeId) => `${nameOf(node)} stopped`,
-  crashed: (node: NodeId, error = '') => `${nameOf(node)} crashed${error === '' ? '' : `: ${errorText(error)}`}`,
+  crashed: (node: NodeId, failure?: ProcessFailure) =>
+    `${nameOf(node)} crashed${failure?.error ? `: ${errorText(failure)}` : ''}`,
 } as const;
 
 /** The error of a full disk lists its records. Any other may be a program's own text. */
-export function errorText(error: string): string {
-  return isDiskFull(error) ? plainText(error) : withoutTrace(error);
+export function errorText(failure: ProcessFailure): string {
+  const { error } = failure;
+  return isDiskFull(error) ? plainText(error) : withoutTrace(failure);
 }
 
 /** The sentence of the log: `n2 restarted with its disk intact`. @param withholds whether to leave out verdicts */
@@ -79,7 +82,7 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
       if (event.point === 'orderly') return nodeChanges.stopped(event.node);
       return event.error === ''
         ? `${nameOf(event.node)} crashed${event.point === 'now' ? '' : ` (${event.point.replace('-', ' ')})`}`
-        : `${nameOf(event.node)} crashed with an error: ${errorText(event.error).replace(/\s*\n\s*/g, ' | ')}`;
+        : `${nameOf(event.node)} crashed with an error: ${errorText(event).replace(/\s*\n\s*/g, ' | ')}`;
     case 'partition':
       if (event.groups.length === 1)
         return usesReleasedWording() ? 'the network is whole again' : 'the partition ended';
@@ -123,7 +126,7 @@ export function briefFaultSentence(event: Intervention): string {
     case 'start':
       return nodeChanges.restarted(event.node);
     case 'crash':
-      return event.point === 'orderly' ? nodeChanges.stopped(event.node) : nodeChanges.crashed(event.node, event.error);
+      return event.point === 'orderly' ? nodeChanges.stopped(event.node) : nodeChanges.crashed(event.node, event);
     case 'fault':
       return `${nameOf(event.node)} ${faultClause(event)}`;
     case 'partition':

@@ -4,7 +4,7 @@ import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { lossCauses } from '../network/packet.ts';
 import { waitCauses } from '../network/tcp/events.ts';
 import type { Direction, Groups } from '../network/topology.ts';
-import { endPoints, eventTypes, type DiskAtStart, type RunEvent } from './events.ts';
+import { endPoints, HAS_EXCEPTION, eventTypes, type DiskAtStart, type RunEvent } from './events.ts';
 
 /** A disk state's index is its number in the event log. */
 export const diskStates: readonly DiskAtStart[] = ['new', 'kept', 'erased', 'last-lost', 'last-torn'];
@@ -128,8 +128,12 @@ export function readEvent(r: Reader, seq: number, before: number): RunEvent {
         cause: named(lossCauses, r.byte()),
         progress: r.uint() / PROGRESS_SCALE,
       };
-    case 'crash':
-      return { seq, at, type, node: r.byte(), point: named(endPoints, r.byte()), error: r.text() };
+    case 'crash': {
+      const [node, point] = [r.byte(), r.byte()];
+      const crash = { seq, at, type, node, point: named(endPoints, point & ~HAS_EXCEPTION), error: r.text() };
+      if ((point & HAS_EXCEPTION) === 0) return crash;
+      return { ...crash, exception: { error: r.text(), place: r.text(), source: r.text() } };
+    }
     case 'partition':
       return { seq, at, type, groups: readGroups(r) };
     case 'network':

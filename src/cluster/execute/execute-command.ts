@@ -68,7 +68,7 @@ export function executeCommand(cluster: Cluster, command: Command): void {
     }
     case 'died': {
       const state = cluster.stateOf(command.node);
-      if (state.up) cluster.bringDown(state, at, 'now', command.error);
+      if (state.up) cluster.bringDown(state, at, 'now', command.error, command.exception);
       return;
     }
     case 'restart': {

@@ -349,12 +349,24 @@ export class Scheduler implements Cluster {
     return this.requests;
   }
 
+  /** A lock-step program's answer is journalled just before its step, and may hold the exception that ends it. */
+  private exceptionInStep({ node }: NodeState) {
+    const last = this.journal.at(-1)?.command;
+    return last?.type === 'output' && last.node === node ? last.exception : undefined;
+  }
+
   /**
    * Crashes a node: drops its waiting inputs and asks the host to end its thread. Packets that arrive at or after the
    * time of the crash go back to the network, whether or not they were already in a batch.
    */
-  bringDown(state: NodeState, at: number, point: EndPoint, error: string): void {
-    this.log.write(at, { type: 'crash', node: state.node, point, error });
+  bringDown(
+    state: NodeState,
+    at: number,
+    point: EndPoint,
+    error: string,
+    exception = this.exceptionInStep(state),
+  ): void {
+    this.log.write(at, { type: 'crash', node: state.node, point, error, ...(exception && error && { exception }) });
     this.roles.forget(state.node);
     this.hand &&= { ...this.hand, standings: afterCrash(this.hand.standings, state.node) };
     for (const packet of state.selfPackets) this.log.lost(at, packet, 'dead', 1);

@@ -1,3 +1,4 @@
+import type { ProgramException } from '#protocols/kit/programs.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { Packet } from '../network/packet.ts';
 import type { Router } from '../network/router.ts';
@@ -40,7 +41,7 @@ export interface Cluster {
   /** Queues a request for a node, bypassing the network. @returns the request's ID */
   ask(state: NodeState, client: string, body: unknown): number;
   bringUp(state: NodeState, disk: DiskAtStart): void;
-  bringDown(state: NodeState, at: number, point: EndPoint, error: string): void;
+  bringDown(state: NodeState, at: number, point: EndPoint, error: string, exception?: ProgramException): void;
   /** Registers an added or removed server. @returns the packets lost to the new partition */
   populate(state: NodeState, groups: Groups): readonly Packet[];
   lose(packet: Packet): void;

@@ -1,4 +1,5 @@
 import type { SharedList } from '#util/shared-list.ts';
+import type { ProgramException } from '#protocols/kit/programs.ts';
 import type { Cargo } from '#protocols/kit/face/cargo.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
@@ -60,6 +61,8 @@ export interface NodeWorld {
   lost?: LostSaves;
   /** The exception that ended its thread; `null` while up or after an ordinary crash. */
   error: string | null;
+  /** Only beside an `error` of a user's program. */
+  exception?: ProgramException | undefined;
   readonly timers: Map<string, TimerWorld>;
   /** The settings of every fault ever set, by name. The settings survive a crash. */
   readonly faults: Map<string, FaultSettings>;

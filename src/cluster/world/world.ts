@@ -185,6 +185,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       node.startedSeq = event.seq;
       node.disk = event.disk;
       node.error = null;
+      if (node.exception) node.exception = undefined;
       node.timers.clear();
       break;
     }
@@ -266,6 +267,7 @@ export function applyEvent(world: World, event: RunEvent): readonly ChosenWorld[
       else if (node.isStopped) delete node.isStopped;
       node.applied = 0;
       node.error = event.error === '' ? null : event.error;
+      if (event.exception) node.exception = event.exception;
       node.timers.clear();
       dropVolatileState(world, event);
       break;

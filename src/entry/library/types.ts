@@ -453,7 +453,13 @@ export interface RunResult {
           readonly first: string;
           readonly second: string;
         };
-    readonly failures: readonly { readonly node: number; readonly at: number; readonly error: string }[];
+    readonly failures: readonly {
+      readonly node: number;
+      readonly at: number;
+      readonly error: string;
+      /** The exception that ended the process, with the innermost line of the user's own files. */
+      readonly exception?: { readonly error: string; readonly place: string; readonly source: string } | undefined;
+    }[];
     readonly warnings: readonly { readonly node: number; readonly mistake: string; readonly text: string }[];
     /** The checks that the program's reports allowed. */
     readonly checked: readonly string[];

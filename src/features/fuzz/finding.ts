@@ -2,7 +2,8 @@ import type { Finding, RunSize } from '#features/search/job.ts';
 import { ABOUT_MAX } from '#cluster/run-file/schema.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { mutantNamed } from '#protocols/kits.ts';
-import { isProgram } from '#protocols/program/config.ts';
+import { DECIDING_PROGRAM, isProgram } from '#protocols/program/config.ts';
+import type { FindingLine } from '#protocols/program/label-account.ts';
 import { toScenario } from '#scenario/to-scenario.ts';
 import { endsByHand } from '#scenario/trace/lines.ts';
 import { fuzzerChecks } from './checks.ts';
@@ -16,8 +17,13 @@ export interface FailingRun {
   readonly violation: Violation;
 }
 
+/** A violation whose text is also given line by line. */
+export interface Explained extends Violation {
+  readonly lines?: readonly FindingLine[];
+}
+
 export function findingOf(
-  { executed, violation }: Omit<FailingRun, 'fuzzed'>,
+  { executed, violation: { lines, ...violation } }: { readonly executed: ExecutedRun; readonly violation: Explained },
   seed: number,
   before: RunSize | null,
 ): Finding {
@@ -31,7 +37,11 @@ export function findingOf(
     before,
     scenario: scenarioOf(executed, violation),
   };
-  return isProgram(run.header.protocol) ? { ...finding, about: aboutOf(violation.text) } : finding;
+  if (lines === undefined) return finding;
+  // The window draws the ballots of a program that decides values.
+  const drawn = run.header.protocol === DECIDING_PROGRAM ? ['table', 'caption'] : [];
+  const told = lines.filter(({ kind }) => kind !== 'terminal' && !drawn.includes(kind));
+  return { ...finding, lines, about: aboutOf(told.map(({ text }) => text).join('\n')) };
 }
 
 function aboutOf(text: string): string {

@@ -26,7 +26,7 @@ export interface FuzzRun {
     readonly aimOf: (turns: readonly Turn[]) => (cluster: InlineCluster) => Driver;
   };
   /** Set if the header's script is a trace, which is played By hand and owes no answer. */
-  readonly trace?: { readonly name: string; readonly title: string };
+  readonly trace?: { readonly name: string };
   /** Replaces an expensive `aim` when the shrinker tries other seeds. */
   readonly cheaperAim?: (cluster: InlineCluster) => Driver;
   /** Lets no message between a program's servers overtake another. @default false */

@@ -1,4 +1,5 @@
 import type { SlotCheckpoint } from '#cluster/replay/slot-checkpoints.ts';
+import type { FindingLine } from '#protocols/program/label-account.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import type { FutureAnswer } from './futures/answer.ts';
@@ -88,6 +89,8 @@ export interface Finding {
   readonly scenario: string | null;
   /** A program's finding, as its files and the window describe it. */
   readonly about?: string;
+  /** The lines of its violation's text. */
+  readonly lines?: readonly FindingLine[];
 }
 
 export interface RunSize {

@@ -139,6 +139,9 @@ export const ENGINE_PROGRAM_STEPS = 10;
  */
 export const ENGINE_PROGRAM_SHAPES = 11;
 
+/** From this engine version on, a run stores the exception that ended a program's process. */
+export const ENGINE_EXCEPTIONS = 11;
+
 /** From this engine version on, the `full` fuzz plan gives a program contests about the choice among reported votes. */
 export const ENGINE_REPORT_CONTESTS = 11;
 

@@ -1,12 +1,31 @@
 /** The processes of a user's program, as a cluster sees them. Every call is synchronous; host/program implements them. */
 import type { NodeId } from './actors.ts';
 
+export interface ProgramException {
+  /** As the language prints it: `KeyError: 'ballot'`. */
+  readonly error: string;
+  /** The innermost line of the user's own files: `decree.py, line 62, in on_prepare`. */
+  readonly place: string;
+  /** That line's code; empty if it is not known. */
+  readonly source: string;
+}
+
+export interface ProcessFailure {
+  /** Why the process has ended or was killed, with its last lines. */
+  readonly error: string;
+  /** The exception that those lines show. */
+  readonly exception?: ProgramException | undefined;
+}
+
 /** A process's output since the last read. */
 export interface ProcessOutput {
   readonly stdout: readonly string[];
   readonly stderr: readonly string[];
-  /** Why the process has ended or was killed, with its last lines; `null` while it runs. */
+  /** As in `ProcessFailure`; `null` while the process runs. */
   readonly error: string | null;
+  readonly exception?: ProgramException;
+  /** The command or its interpreter was not found. */
+  readonly isMissing?: true;
 }
 
 export interface ProgramProcess {

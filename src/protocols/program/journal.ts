@@ -1,10 +1,16 @@
+import type { ProcessFailure, ProgramException } from '../kit/programs.ts';
 import { isObject, parsed, type JsonFields } from './json-text.ts';
 import { SYNOD } from './names.ts';
 import type { ProgramSort } from './checks/unchecked.ts';
 
 interface Recording {
   readonly journal: readonly {
-    readonly command: { readonly type: string; readonly stdout?: readonly string[] | undefined };
+    readonly command: {
+      readonly type: string;
+      readonly stdout?: readonly string[] | undefined;
+      readonly error?: string | undefined;
+      readonly exception?: ProgramException | undefined;
+    };
   }[];
 }
 
@@ -14,6 +20,12 @@ export function* messagesToSynod({ journal }: Recording): Generator<JsonFields> 
     for (const line of command.stdout ?? [])
       for (const message of [parsed(line)].flat())
         if (isObject(message) && message.dest === SYNOD && isObject(message.body)) yield message.body;
+}
+
+/** Returns the first failure of a process in a run. */
+export function firstFailure({ journal }: Recording): ProcessFailure | null {
+  const { error, exception } = journal.find(({ command }) => command.error !== undefined)?.command ?? {};
+  return error === undefined ? null : { error, exception };
 }
 
 /** Returns the sort of store that the program's first report names. */

@@ -14,6 +14,13 @@ interface LabelEvent {
 const ROWS_MAX = 6;
 const VALUE_WIDTH = 16;
 
+/** A line of a finding's explanation. */
+export interface FindingLine {
+  /** A `caption` belongs to the `table` of ballots. `code` is the user's. Advice for the `terminal` fits no window. */
+  readonly kind: 'text' | 'caption' | 'table' | 'code' | 'terminal';
+  readonly text: string;
+}
+
 /** Identifies a ballot of an instance. */
 export const attemptOf = ({ instance, ballot }: BallotLabel): string => `${instance} ${ballot}`;
 
@@ -42,7 +49,7 @@ export function labelTable(
   nodes: readonly NodeId[],
   slot: number,
   proof: readonly number[],
-): string[] {
+): FindingLine[] {
   const failed = events.find(({ seq }) => seq === proof.at(-1));
   const instance = failed ? labelIn(failed).instance : String(slot);
   // A ballot that nobody answered would be an empty row.
@@ -80,17 +87,16 @@ export function labelTable(
   });
   const omitted = all.length > shown.length ? `, without ${plural(all.length - shown.length, 'earlier one')}` : '';
   const marksFailure = labels.at(-1)!.seq === failed?.seq;
+  const ofKind = (kind: FindingLine['kind'], ...texts: string[]) => texts.map((text) => ({ kind, text }));
   return [
-    `The ballots of ${instanceText({ instance, slot })}${omitted}:`,
-    ...aligned([['ballot', 'proposal', ...nodes.map(nameOf)], ...rows]),
-    `P: promised, with the vote that it reported. V: voted. N: refused.${marksFailure ? ' !: broke the rule.' : ''}`,
-    ...long.map((value, i) => `#${i + 1} is ${quotedValue(value)}.`),
+    ...ofKind('caption', `The ballots of ${instanceText({ instance, slot })}${omitted}:`),
+    ...ofKind('table', ...aligned([['ballot', 'proposal', ...nodes.map(nameOf)], ...rows])),
+    ...ofKind(
+      'caption',
+      `P: promised, with the vote that it reported. V: voted. N: refused.${marksFailure ? ' !: broke the rule.' : ''}`,
+      ...long.map((value, i) => `#${i + 1} is ${quotedValue(value)}.`),
+    ),
   ];
-}
-
-/** Removes that table from a finding's text, for a window that draws the ballots itself. */
-export function withoutTable(text: string): string {
-  return text.replace(/^ *The ballots of .*:\n[^]*?^ *P: promised.*\n?(?: *#\d+ is .*\n?)*/m, '');
 }
 
 function replyMark({ label: { is, vote } }: LabelAt): string {

@@ -4,7 +4,6 @@ import { joined, phrase, say, type Statement } from '#protocols/kit/face/claim.t
 import type { FaceHeadline } from '#protocols/kit/face/face.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
-import { exceptionOf } from '#protocols/program/exception.ts';
 import { capital } from '#util/format.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 import { islandStatus } from './islands.ts';
@@ -25,12 +24,11 @@ const islandHas = phrase('island', ({ status }, which: string) => `${which} has 
 export function failureLine(world: World): FaceHeadline | null {
   const failed = [...world.nodes.values()].filter(({ error }) => error !== null);
   if (failed.length === 0) return null;
-  const error = failed[0]!.error!;
-  const exception = exceptionOf(error);
-  const nodes = failed.filter((one) => !exception === !exceptionOf(one.error!)).map(({ node }) => node);
-  const cause = shortened(error.split('\n')[0]!.replace(/\.$/, ''), CAUSE_MAX);
-  const why = exception === null ? capital(cause) : `${cause} (${exception.place})`;
-  return { what: hasFailed({ nodes, status: 'down' }, exception !== null), why: say`${why}.` };
+  const { error, exception } = failed[0]!;
+  const nodes = failed.filter((one) => !exception === !one.exception).map(({ node }) => node);
+  const cause = shortened((exception?.error ?? error!).split('\n')[0]!.replace(/\.$/, ''), CAUSE_MAX);
+  const why = exception ? `${cause} (${exception.place})` : capital(cause);
+  return { what: hasFailed({ nodes, status: 'down' }, exception !== undefined), why: say`${why}.` };
 }
 
 export function programLine(world: World, slot: number): FaceHeadline {

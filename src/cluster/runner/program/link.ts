@@ -7,6 +7,7 @@ import type { StderrLine } from '#cluster/setup/run.ts';
 import type { HostOperation } from '#cluster/state/node-state.ts';
 import type { Scheduler } from '#cluster/scheduler/scheduler.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
+import { ENGINE_EXCEPTIONS } from '#protocols/kit/engine.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { isClient, idOf, type NodeId } from '#protocols/kit/protocol.ts';
@@ -139,7 +140,8 @@ export class ProgramLink implements ProgramPort {
       // What a process printed before it ended is sent first.
       if (live.error !== null && this.tapes.get(node)!.unread.length > 0) continue;
       const error = live.error ?? this.whyNotStarted(node);
-      if (error !== null) scheduler.command({ type: 'died', node, error: error.slice(0, ERROR_LENGTH_MAX) });
+      if (error !== null)
+        scheduler.command({ type: 'died', node, error: error.slice(0, ERROR_LENGTH_MAX), ...this.exceptionOf(live) });
     }
   }
 
@@ -231,9 +233,13 @@ export class ProgramLink implements ProgramPort {
     // The next process starts while this one does. More at once could make a slow starter miss its time for `init`.
     const [next] = this.unstarted;
     if (next !== undefined && !this.twice) this.liveNode(next);
-    const output = live.ask(line, exchanges, count, this.now);
+    const output = Object.assign(live.ask(line, exchanges, count, this.now), this.exceptionOf(live));
     this.scheduler.command(output);
     return output;
+  }
+
+  private exceptionOf({ exception }: LiveNode): Pick<OutputCommand, 'exception'> {
+    return exception && this.scheduler.header.engine >= ENGINE_EXCEPTIONS ? { exception } : {};
   }
 
   private liveNode(node: NodeId): LiveNode | undefined {

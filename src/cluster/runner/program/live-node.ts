@@ -3,7 +3,7 @@
  * `output` commands.
  */
 import type { OutputCommand } from '#cluster/commands/commands.ts';
-import type { ProcessOutput, ProgramProcess, Programs } from '#protocols/kit/programs.ts';
+import type { ProcessOutput, ProgramException, ProgramProcess, Programs } from '#protocols/kit/programs.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { excerpt, isObject, parsed } from '#protocols/program/json-text.ts';
 import { getPaged, type Paged } from '#util/paged.ts';
@@ -34,6 +34,7 @@ export class LiveNode {
   private omitted = 0;
   /** Why the process has ended; `null` while it runs. */
   error: string | null = null;
+  exception: ProgramException | undefined;
 
   constructor(
     programs: Programs,
@@ -53,7 +54,7 @@ export class LiveNode {
   read(now: number): OutputCommand | null {
     if (this.error !== null) return null;
     const printed = this.process.read();
-    this.error = printed.error;
+    [this.error, this.exception] = [printed.error, printed.exception];
     const output = this.outputOf(printed, now);
     return output.stdout === undefined && output.stderr === undefined ? null : output;
   }
@@ -86,7 +87,7 @@ export class LiveNode {
     this.twin?.write(input);
     const printed = this.process.answer();
     const answer = answerIn(printed);
-    this.error = printed.error;
+    [this.error, this.exception] = [printed.error, printed.exception];
     if (++this.fed === 1) this.canReset = offersReset(answer);
     if (recorded !== undefined) this.compare(input, recorded, answer);
     // Skip the second process if the first has hung, to avoid waiting for another timeout.

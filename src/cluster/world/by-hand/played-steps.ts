@@ -252,9 +252,7 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
       }
       return event.reply.outcome === 'refused' ? withFact(`Refused: ${plainText(event.reply.text)}.`) : open;
     case 'crash':
-      return event.error === ''
-        ? open
-        : withFact(`${nameOf(event.node)} crashes: ${errorText(event.error).split('\n')[0]}.`);
+      return event.error === '' ? open : withFact(`${nameOf(event.node)} crashes: ${errorText(event).split('\n')[0]}.`);
     case 'standing': {
       const own = (event.value as unknown as Departure[]).map((departure) => ({ node: event.node, departure }));
       return { ...open, departures: [...open.departures, ...own] };

@@ -2,7 +2,6 @@
  * Reports exceptions in nodes. They only cause a crash, which the cluster tolerates, so they would otherwise go
  * unnoticed.
  */
-import { exceptionOf, WHOLE_TRACE, withoutTrace } from '#protocols/program/exception.ts';
 import type { EventLog } from '#cluster/events/event-log.ts';
 import { eventTypes } from '#cluster/events/events.ts';
 import { readEvent } from '#cluster/events/packed-events.ts';
@@ -23,7 +22,7 @@ export function watchExceptions(log: EventLog, report: (violation: Violation) =>
       report({
         check: NO_EXCEPTION,
         slot: 0,
-        text: `${nameOf(event.node)} ${verb} ${withoutTrace(event.error)}${exceptionOf(event.error) ? `\n${WHOLE_TRACE}` : ''}`,
+        text: `${nameOf(event.node)} ${verb} ${event.exception?.error ?? event.error}`,
         events: [event.seq],
       });
     },

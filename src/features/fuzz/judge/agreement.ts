@@ -8,7 +8,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { latencyText } from '#util/format.ts';
 import { commandsOf } from './healing.ts';
 import type { JudgedRun } from './judged-run.ts';
-import { lateText } from '#cluster/checks/incident/laggard.ts';
+import { lateText } from '#protocols/program/stored-text.ts';
 import { briefWait, notRecovered } from './recovery.ts';
 import { FIRST_PROBE_US, type AgreementRule } from '#protocols/program/rules.ts';
 import { loopText, Standstills } from './standstills.ts';

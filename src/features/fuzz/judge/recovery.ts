@@ -13,7 +13,7 @@ import { RECOVERY } from '../checks.ts';
 import type { ProgramFault } from '../program/target.ts';
 import type { Recovery } from './doubts.ts';
 import type { JudgedRun } from './judged-run.ts';
-import { stuckText } from '#cluster/checks/incident/laggard.ts';
+import { stuckText } from '#protocols/program/stored-text.ts';
 import { loopText, Standstills } from './standstills.ts';
 
 const SEED_MAJORITY = 0x4ec0;

@@ -7,9 +7,13 @@ import { HistoryRecorder, type Call, type ClientHistory } from '#cluster/checks/
 import type { RunEvent } from '#cluster/events/events.ts';
 import { breachOf, ruleSentence } from '#cluster/world/violations.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
+import type { ProgramException } from '#protocols/kit/programs.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
+import { placeLines, WHOLE_TRACE } from '#protocols/program/exception.ts';
+import type { FindingLine } from '#protocols/program/label-account.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
 import type { ExecutedRun } from '../execute.ts';
+import type { Explained } from '../finding.ts';
 import type { FuzzRun } from '../run.ts';
 import { faultSteps } from './account/faults.ts';
 import { folded } from './account/folded.ts';
@@ -39,7 +43,12 @@ class RepliesTrail extends Trail {
 }
 
 /** Rewrites a violation's text as a headline, a line for each event that led to it, and the steps that went wrong. */
-export function explained(violation: Violation, executed: ExecutedRun, trace?: FuzzRun['trace']): Violation {
+export function explained(
+  violation: Violation,
+  executed: ExecutedRun,
+  trace?: FuzzRun['trace'],
+  remarks: readonly string[] = [],
+): Explained {
   const { check, text, slot, events } = violation;
   const { history, trail } = clientViewOf(executed, new RepliesTrail());
   const verdict = check === LINEARIZABILITY ? checkHistory(history) : null;
@@ -61,9 +70,12 @@ export function explained(violation: Violation, executed: ExecutedRun, trace?: F
   const account = accountOf(recording, violation, executed);
   const steps = wrong ? replySteps(recording, wrong) : verdict ? [] : (account?.steps ?? stepsOf(recording, violation));
   const rule = account && breachOf({ name: executed.run.header.protocol }, check)?.rule;
-  const lines = [
+  const crash = recording.events[events[0] ?? -1];
+  const exception = check === NO_EXCEPTION && crash?.type === 'crash' && crash.exception;
+  const told: (string | FindingLine)[] = [
     incident ? `${incident.headline}.` : headlineOf(recording, violation),
     ...(rule ? [ruleSentence(rule)] : []),
+    ...(exception ? exceptionLines(exception) : []),
     ...text.split('\n').slice(1),
     ...(trace ? traceLines(recording, trace) : []),
     ...[...story, ...(incident?.steps ?? [])].sort((a, b) => a.seq - b.seq).map((step) => step.text),
@@ -78,7 +90,26 @@ export function explained(violation: Violation, executed: ExecutedRun, trace?: F
         : [],
     ),
   ];
-  return { ...violation, text: withClientNames(recording, lines.join('\n')) };
+  const kinds = told.flatMap((line) =>
+    typeof line === 'string' ? line.split('\n').map(() => 'text' as const) : line.kind,
+  );
+  const renamed = withClientNames(
+    recording,
+    told.map((line) => (typeof line === 'string' ? line : line.text)).join('\n'),
+  );
+  const whole = [renamed, ...remarks].join('\n');
+  return {
+    ...violation,
+    text: whole,
+    lines: whole.split('\n').map((line, i) => ({ kind: kinds[i] ?? 'text', text: line })),
+  };
+}
+
+function exceptionLines(exception: ProgramException): FindingLine[] {
+  return [
+    ...placeLines(exception).map((text) => ({ kind: 'code', text }) as const),
+    { kind: 'terminal', text: WHOLE_TRACE },
+  ];
 }
 
 /** Returns null unless the finding is best told by ballots or quorums. */

@@ -212,12 +212,9 @@ function explainedFinding(
   const forgets =
     executed.run.journal.some(({ command, refused }) => command.type === 'restart' && !refused) &&
     ![...messagesToSynod(executed.run)].some(({ type }) => type === 'save');
-  const text = [
-    explained(found, executed, fuzzed.trace).text,
-    ...(forgets ? [executed.sort === 'decides' ? NO_VOTE_SAVED : NOTHING_SAVED] : []),
-    ...remarks,
-  ].join('\n');
-  return findingOf({ executed, violation: { ...found, text } }, seed, before);
+  const unsaved = forgets ? [executed.sort === 'decides' ? NO_VOTE_SAVED : NOTHING_SAVED] : [];
+  const violation = explained(found, executed, fuzzed.trace, [...unsaved, ...remarks]);
+  return findingOf({ executed, violation }, seed, before);
 }
 
 function answersIn({ run }: ExecutedRun): string {

@@ -1,10 +1,12 @@
 /** A lab is written part by part, so its test has two more stages, and a verdict for each part. */
 import { commandOf, goLabOf, type GoLab } from '#protocols/program/go-lab/command.ts';
-import { COURSE_RULE, LENIENT_ORDER, uncheckedDemands } from '#protocols/program/go-lab/course.ts';
+import { LENIENT_ORDER, uncheckedDemands } from '#protocols/program/go-lab/course.ts';
+import { firstFailure } from '#protocols/program/journal.ts';
+import { readStored } from '#protocols/program/stored-text.ts';
 import { NO_EXCEPTION } from '../checks.ts';
 import type { Finding } from '#features/search/job.ts';
 import { milestonesIn } from './go-lab-output.ts';
-import type { PartReport, StageReport, TestReport } from './report.ts';
+import { verdictWords, type PartReport, type StageReport, type TestReport } from './report.ts';
 import { RESTARTS, testStages, type TestStage } from './stages.ts';
 import type { RoundResult } from './test.ts';
 
@@ -51,14 +53,15 @@ export class LabTally {
     const warnings = [...report.warnings, ...this.warnings.values()];
     if (report.verdict === null) return { ...report, warnings };
     const parts = labParts(report.stages, finding);
-    const text = finding?.violation.text.includes(COURSE_RULE)
-      ? 'Failed: the lab breaks a rule of the course.'
-      : report.text;
+    const failure = finding && firstFailure(finding.run);
+    const { outcome, reason: usual } = report.words!;
+    const reason =
+      failure && readStored(failure.error).kind === 'course-rule' ? 'the lab breaks a rule of the course.' : usual;
     const isLenient = this.reached.has('snapshot-requested') && !this.reached.has('strict-order');
     const demands = finding ? [] : [...uncheckedDemands, ...(isLenient ? [LENIENT_ORDER] : [])];
     return {
       ...report,
-      text: `${text}\n${partsText(parts)}`,
+      ...verdictWords(outcome, `${reason}\n${partsText(parts)}`),
       parts,
       unchecked: [...report.unchecked, ...demands],
       warnings,

@@ -25,7 +25,10 @@ export type TestVerdict = 'passed' | 'violation' | 'no-service' | 'program-faile
 export interface TestReport {
   /** Null while the test runs. */
   readonly verdict: TestVerdict | null;
+  /** Empty while the test runs. */
   readonly text: string;
+  /** `text` in two parts, such as `Failed` and `the program is not safe.` */
+  readonly words?: { readonly outcome: string; readonly reason: string };
   readonly stages: readonly StageReport[];
   /** Only for a program that decides values. The list ends at a failure. */
   readonly traces?: readonly TraceReport[];
@@ -35,4 +38,8 @@ export interface TestReport {
   readonly reached?: Coverage;
   readonly unchecked: readonly string[];
   readonly warnings: readonly string[];
+}
+
+export function verdictWords(outcome: string, reason: string): Pick<TestReport, 'text' | 'words'> {
+  return { text: `${outcome}: ${reason}`, words: { outcome, reason } };
 }

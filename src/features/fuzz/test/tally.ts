@@ -1,5 +1,6 @@
 /** Adds up the rounds of a test, and words its report. */
-import { exceptionOf, PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
+import { PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
+import { firstFailure } from '#protocols/program/journal.ts';
 import { missingLabels, programSort, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
@@ -19,7 +20,7 @@ import {
   wallClockFaults,
   type TestStage,
 } from './stages.ts';
-import type { StageReport, TestReport, TestVerdict, TraceReport } from './report.ts';
+import { verdictWords, type StageReport, type TestReport, type TestVerdict, type TraceReport } from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';
 
 const WARNINGS_MAX = 3;
@@ -28,23 +29,23 @@ const FEW_ROUNDS = { 'lock-step': 50, 'wall-clock': 8 };
 const ONLY_RESTARTS = 'Only restarts failed: the stages without them passed.';
 const MAY_FORGET = 'If the program keeps nothing on disk by design, test it without crashes (--without crash).';
 
-const INCOMPLETE = 'Incomplete: no violation was found, but not every stage reached a verdict.';
+const INCOMPLETE = 'no violation was found, but not every stage reached a verdict.';
 const NOT_PLAYED = 'The program works in another way than they assume, which need not be a mistake.';
 const NOT_LABELLED = 'They need the labels of the program’s messages.';
 
 const verdictTexts: Record<TestVerdict, string> = {
-  passed: 'Passed: no violation was found, and the program serves. This is a test, not a proof.',
-  violation: 'Failed: the program is not safe.',
-  'no-service': 'Failed: the program does not serve.',
-  'program-failed': 'Failed: a process of the program ended or hung.',
-  'not-deterministic': 'Failed:',
+  passed: 'no violation was found, and the program serves. This is a test, not a proof.',
+  violation: 'the program is not safe.',
+  'no-service': 'the program does not serve.',
+  'program-failed': 'a process of the program ended or hung.',
+  'not-deterministic': '',
   incomplete: INCOMPLETE,
 };
 
 const clientlessTexts: typeof verdictTexts = {
   ...verdictTexts,
-  passed: 'Passed: no violation was found, and the program decides. This is a test, not a proof.',
-  'no-service': 'Failed: the program does not decide.',
+  passed: 'no violation was found, and the program decides. This is a test, not a proof.',
+  'no-service': 'the program does not decide.',
 };
 
 export interface StageTally extends TestStage {
@@ -128,10 +129,16 @@ export class TestTally {
     const stages = lines.map((line) => this.lab?.judged(line) ?? line);
     stages.push(this.healingLine(lines, active !== null));
     const verdict = current === null ? this.verdictOf(stages, isCancelled) : null;
-    const text = verdict === null ? '' : this.textOf(verdict, stages, isCancelled);
+    const outcome = this.failure
+      ? 'Failed'
+      : isCancelled
+        ? 'Interrupted'
+        : verdict === 'passed'
+          ? 'Passed'
+          : 'Incomplete';
     const report = {
       verdict,
-      text,
+      ...(verdict === null ? { text: '' } : verdictWords(outcome, this.reasonFor(verdict, stages, isCancelled))),
       stages,
       ...(this.traces && { traces: this.traces }),
       reached: this.coverage.total,
@@ -195,6 +202,7 @@ export class TestTally {
     if (current !== null && (running > 0 || stages.indexOf(stage) >= stages.indexOf(current)))
       return started > 0 ? line('running', name === TRACES ? '' : counts) : line('waiting');
     if (started === 0) return line('not run');
+    if (name === TRACES) return line('undecided', 'the test ended before they did');
     if (rounds >= needed && !doubt) return line('passed', counts);
     const tooFew = rounds > 0 ? `${plural(rounds, 'round')}, but a pass needs ${needed}` : 'no round reached a verdict';
     return line('undecided', doubt || tooFew);
@@ -233,18 +241,18 @@ export class TestTally {
     return check === NO_EXCEPTION ? 'program-failed' : 'violation';
   }
 
-  private textOf(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
+  private reasonFor(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
     const texts = this.isStore ? verdictTexts : clientlessTexts;
     if (verdict === 'incomplete' && !isCancelled)
       return stages.every(isFine) || (this.request.runs ?? Infinity) < this.roundsNeeded
-        ? `Incomplete: no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}.`
+        ? `no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}.`
         : `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? `Allow more ${this.lacking}.`}`;
     if (verdict === 'passed' && this.missingLabels) return `${texts.passed}\n${this.missingLabels}`;
-    if (this.failure === null) return isCancelled ? 'Interrupted: no violation was found so far.' : texts[verdict];
+    if (this.failure === null) return isCancelled ? 'no violation was found so far.' : texts[verdict];
     const { stage, finding, text = '' } = this.failure;
-    if (verdict === 'program-failed' && exceptionOf(finding!.violation.text)) return PROGRAM_HAS_ERROR;
+    if (verdict === 'program-failed' && firstFailure(finding!.run)?.exception) return PROGRAM_HAS_ERROR;
     if (finding?.violation.check === RECOVERY)
-      return this.namesLaggard ? 'Failed: a server does not catch up.' : 'Failed: the cluster does not recover.';
+      return this.namesLaggard ? 'a server does not catch up.' : 'the cluster does not recover.';
     const needsRestart =
       this.lab === null &&
       !this.aimsAtPhases &&
@@ -263,7 +271,8 @@ export class TestTally {
     const unplayed = this.tracesThat('not played');
     const untried = possible.filter((fault) => !this.tried.has(fault));
     return [
-      ...uncheckedReports([...this.checked], this.sort),
+      // Without a round, nothing shows what the program fails to report.
+      ...(rounds > 0 ? uncheckedReports([...this.checked], this.sort) : []),
       ...(unplayed.length > 0
         ? [
             `These traces were not played to their end: ${unplayed.join(', ')}. ${this.missingLabels ? NOT_LABELLED : NOT_PLAYED}`,

@@ -29,7 +29,7 @@ function runOf(name: string, { program, nodes, mode }: TestRequest): FuzzRun | n
     mode,
     instances: instances!,
   });
-  return { header, until: 1, liveness: null, trace: { name, title: read.title } };
+  return { header, until: 1, liveness: null, trace: { name } };
 }
 
 export function* tracesRound(

@@ -4,6 +4,7 @@ import { programFaults } from '../program/target.ts';
 import type { ExploreRequest, JobResult, RunSize } from '#features/search/job.ts';
 import type { FuzzRequest, LabProgress } from '../job.ts';
 import { EXPLORE_NODES_MAX } from '#features/search/job.ts';
+import type { FindingLine } from '#protocols/program/label-account.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { protocols } from '#protocols/kits.ts';
 import { TEST_SECONDS } from '../test/stages.ts';
@@ -92,6 +93,8 @@ export interface LabFinding {
   readonly headline: string;
   /** Its text is in plain words, and includes the rule. */
   readonly violation: Pick<Violation, 'check' | 'slot' | 'text'>;
+  /** The kind of each line of that text. */
+  readonly kinds: readonly FindingLine['kind'][];
   readonly seed: number | null;
   readonly size: RunSize;
   readonly before: RunSize | null;

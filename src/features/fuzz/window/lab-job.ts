@@ -131,5 +131,6 @@ function toLabFinding({ id, finding }: { readonly id: number; readonly finding: 
   const text = [`${action} ${rule}`.trim(), ...withNames(names, () => details.map((line) => namedText(line)))].join(
     '\n',
   );
-  return { id, headline, violation: { check, slot, text }, seed, size, before, testable: scenario !== null };
+  const kinds = ['text', ...details.map((_, i) => finding.lines?.at(i - details.length)?.kind ?? 'text')] as const;
+  return { id, headline, violation: { check, slot, text }, kinds, seed, size, before, testable: scenario !== null };
 }

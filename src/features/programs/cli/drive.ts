@@ -4,6 +4,7 @@ import { ERROR_LENGTH_MAX, type JournalEntry } from '#cluster/commands/commands.
 import { outputSize, RECORDING_SIZE_MAX } from '#cluster/run-file/output.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { startPrograms, type ProgramOptions } from '../processes/processes.ts';
+import type { ProcessFailure } from '#protocols/kit/programs.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { TURN_MS, type DriveRequest, type DriveResult } from '#session/terminal/drive/drive.ts';
 import { driveResultOf, liveEventForwarder } from '#session/terminal/drive/inline.ts';
@@ -70,10 +71,10 @@ function earlyEndReason({ scheduler }: InlineCluster, size: number, scripted: nu
 }
 
 /** The run of a program that did not answer `init`. It ends with the failure of n1, the only server that was tried. */
-export function failedStart({ header, listener }: DriveRequest, error: string): DriveResult {
+export function failedStart({ header, listener }: DriveRequest, failure: ProcessFailure): DriveResult {
   const cluster = new InlineCluster(header);
   const forwardEvents = liveEventForwarder(cluster, listener);
-  cluster.command({ type: 'died', node: 1, error: error.slice(0, ERROR_LENGTH_MAX) });
+  cluster.command({ type: 'died', node: 1, ...failure, error: failure.error.slice(0, ERROR_LENGTH_MAX) });
   forwardEvents();
   return driveResultOf(cluster);
 }

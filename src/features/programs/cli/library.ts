@@ -53,7 +53,7 @@ function programFor(
         signal.throwIfAborted();
         if (!(error instanceof StartFailure)) throw error;
         warn(error.message);
-        return play(plan.unstarted(), 1, async (drive) => failedStart(drive, error.reason));
+        return play(plan.unstarted(), 1, async (drive) => failedStart(drive, error.failure));
       }
     },
   };

@@ -49,7 +49,7 @@ export async function runProgram(
     if (!(error instanceof StartFailure)) throw error;
     // --out and --json still produce their output if the program fails to start.
     if (options.out !== null || options.json) {
-      await play(plan.unstarted(), options, signal, async (drive) => failedStart(drive, error.reason), false);
+      await play(plan.unstarted(), options, signal, async (drive) => failedStart(drive, error.failure), false);
     }
     process.stderr.write(`synod: ${printable(error.message)}\n`);
     return EXIT_PROGRAM;

@@ -1,4 +1,4 @@
-import { FINDING_TITLE } from '#view/text/finding-title.ts';
+import { readStored } from '#protocols/program/stored-text.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
@@ -22,5 +22,6 @@ export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written):
 
 /** A finding's title names its violation, which the edited program may no longer have. */
 export function rerunTitle(title: string): string {
-  return title.replace(FINDING_TITLE, 'Retry of the $1 finding');
+  const stored = readStored(title);
+  return stored.kind === 'finding' ? `Retry of the ${stored.check} finding` : title;
 }

@@ -24,6 +24,7 @@ import { endsByHand } from '#scenario/trace/lines.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { splitInstants } from '#scenario/rerun-script.ts';
 import { momentText } from '#util/format.ts';
+import { StartFailure } from '../processes/probe.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';
 
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
@@ -220,7 +221,8 @@ export class UserPrograms {
     const onFallback = (detail: string) => service.showProblem({ title: 'Runs are not exact', detail, warning: true });
     const traits = await service.tasks.run(title, ({ signal, progress }) =>
       probe({ ...launch, nodes, firstName, signal, onBuild: progress, onFallback }).catch((error: unknown) => {
-        throw error instanceof Refusal ? new ProgramStartError(error.message) : error;
+        const failure = error instanceof StartFailure ? error.failure : undefined;
+        throw error instanceof Refusal ? new ProgramStartError(error.message, failure) : error;
       }),
     );
     await this.consents.add(launch);

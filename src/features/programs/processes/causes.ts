@@ -3,7 +3,7 @@ import { constants } from 'node:os';
 import { systemFault } from '#util/system/system-errors.ts';
 
 /** Exit codes of the shell; 9009 is that of Windows. */
-const NOT_FOUND = [127, 9009];
+export const NOT_FOUND = [127, 9009];
 const NOT_EXECUTABLE = 126;
 const SIGNAL_BASE = 128;
 
@@ -28,10 +28,14 @@ export function garbageText(waitedMs: number): string {
   return `printed text but no message within ${waitedMs / 1000} s of init and was killed. Print each message as one line of JSON with "dest" and "body", ended by a newline, and log to standard error.`;
 }
 
+export function isSpawnMissing(error: unknown): boolean {
+  const { code, syscall = '' } = error as NodeJS.ErrnoException;
+  return code === 'ENOENT' && syscall.startsWith('spawn');
+}
+
 export function startProblem(error: unknown): string {
-  const { code, syscall, path } = error as NodeJS.ErrnoException;
-  return code === 'ENOENT' && syscall?.startsWith('spawn')
-    ? `${path} or its interpreter was not found`
+  return isSpawnMissing(error)
+    ? `${(error as NodeJS.ErrnoException).path} or its interpreter was not found`
     : systemFault(error, 'write').reason;
 }
 

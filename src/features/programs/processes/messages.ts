@@ -45,9 +45,10 @@ export interface PipeOutput extends ProcessOutput {
   readonly id: number;
 }
 
-export function packOutput(id: number, { stdout, stderr, error }: ProcessOutput): PipeOutput | PackedLine {
+export function packOutput(id: number, output: ProcessOutput): PipeOutput | PackedLine {
+  const { stdout, stderr, error } = output;
   const isOneLine = stdout.length === 1 && stderr.length === 0 && error === null;
-  return isOneLine ? packLine(id, stdout[0]!) : { id, stdout, stderr, error };
+  return isOneLine ? packLine(id, stdout[0]!) : { ...output, id };
 }
 
 export function unpackOutput(packed: PipeOutput | PackedLine): PipeOutput {

@@ -19,6 +19,7 @@ export class PipedProcess {
   private stdout: string[] = [];
   private stderr: string[] = [];
   private error: string | null = null;
+  private details: Pick<ProcessOutput, 'exception' | 'isMissing'> = {};
   private inputs = 0;
   private answers = 0;
 
@@ -42,7 +43,7 @@ export class PipedProcess {
 
   read(): ProcessOutput {
     this.thread.receive();
-    return { stdout: this.stdout.splice(0), stderr: this.stderr.splice(0), error: this.error };
+    return { stdout: this.stdout.splice(0), stderr: this.stderr.splice(0), error: this.error, ...this.details };
   }
 
   answer(): ProcessOutput {
@@ -66,9 +67,11 @@ export class PipedProcess {
     this.thread.send({ type: 'kill', id: this.id, cause: 'was stopped.' });
   }
 
-  private keep({ stdout, stderr, error }: ProcessOutput): void {
+  private keep({ stdout, stderr, error, exception, isMissing }: ProcessOutput): void {
     for (const line of stdout) this.stdout.push(line);
     if (stderr.length > 0) this.stderr = this.stderr.concat(stderr).slice(-UNREAD_LOG_LINES_MAX);
+    if (this.error === null && error !== null)
+      this.details = { ...(exception && { exception }), ...(isMissing && { isMissing }) };
     this.error ??= error;
     if (this.stdout.length > UNREAD_LINES_MAX + this.inputs - this.answers)
       this.thread.send({ type: 'kill', id: this.id, cause: FLOODED });

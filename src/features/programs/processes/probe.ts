@@ -1,5 +1,6 @@
 /** Starts a program once, before the run, to learn whether it works and whether it accepts lock-step. */
-import { exceptionOf } from '#protocols/program/exception.ts';
+import type { ProcessFailure } from '#protocols/kit/programs.ts';
+import { withoutTrace, withTrace } from '#protocols/program/exception.ts';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,11 +27,16 @@ interface ProbeOptions extends ProgramOptions, Pick<BuildOptions, 'onBuild' | 'o
 }
 
 export class StartFailure extends Refusal {
-  readonly reason: string;
-  constructor(subject: string, reason: string, advice = '') {
+  readonly failure: ProcessFailure;
+  /** The message without the stack trace. */
+  readonly brief: string;
+
+  constructor(subject: string, failure: ProcessFailure, advice = '') {
     // An exception names its own file.
-    super(`${exceptionOf(reason) === null ? `${subject}: ` : ''}${reason}${advice}`);
-    this.reason = reason;
+    const start = failure.exception ? '' : `${subject}: `;
+    super(`${start}${withTrace(failure)}${advice}`);
+    this.failure = failure;
+    this.brief = `${start}${withoutTrace(failure)}${advice}`;
   }
 }
 
@@ -54,14 +60,14 @@ export async function probeProgram(options: ProbeOptions): Promise<ProgramTraits
     const process = programs.start(1, { erase: false });
     process.write(JSON.stringify({ id: 0, src: 'c0', dest: names[0], body }));
     while (!options.signal?.aborted) {
-      const { stdout, error } = process.read();
+      const { stdout, error, exception, isMissing } = process.read();
       const answer = stdout.find((line) => modeOf(line) !== null);
       if (answer !== undefined) return traitsOf(modeOf(answer)!, answer, options.warn);
       if (error !== null)
         throw new StartFailure(
           `${names[0]} (${options.command})`,
-          error,
-          startAdvice(options.command, options.cwd, error),
+          { error, ...(exception && { exception }) },
+          startAdvice(options.command, options.cwd, error, isMissing),
         );
       await sleep(POLL_MS);
     }
@@ -78,6 +84,6 @@ async function buildIfLab(options: ProbeOptions): Promise<void> {
   try {
     if (lab !== null) await buildGoLab(lab, options);
   } catch (error) {
-    throw error instanceof Refusal ? new StartFailure(options.command, error.message) : error;
+    throw error instanceof Refusal ? new StartFailure(options.command, { error: error.message }) : error;
   }
 }

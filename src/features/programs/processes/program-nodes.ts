@@ -80,10 +80,10 @@ export class ProgramNodes extends InlineNodes {
     if (this.running() === running) return;
     for (const event of readEvents(log.since(mark)!)) {
       if (event.type !== 'crash' || event.error === '') continue;
-      const topic = failureKey(event.error);
+      const topic = failureKey(event);
       const nodes = (this.failed.get(topic) ?? new Set()).add(event.node);
       this.failed.set(topic, nodes);
-      const notice = failureNotice(`The program failed on ${nodeList([...nodes].sort((a, b) => a - b))}`, event.error);
+      const notice = failureNotice(`The program failed on ${nodeList([...nodes].sort((a, b) => a - b))}`, event);
       this.router.post({ type: 'problem', ...notice, topic, aboutRun: true });
     }
   }

@@ -1,5 +1,6 @@
 /** Finds the exception that ended a program, and the user's own line, in the last lines of its standard error. */
-import { HELPER, type ProgramException } from '#protocols/program/exception.ts';
+import type { ProgramException } from '#protocols/kit/programs.ts';
+import { HELPER } from '#protocols/program/exception.ts';
 
 interface Frame {
   readonly file: string;

@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { isCode, wrapperFiles } from './wrapper-files.ts';
 
 const WINDOWS = process.platform === 'win32';
+/** What interpreters and programs print about a file that they lack. */
 const NOT_FOUND =
   /no such file|not ?found|ENOENT|(?:can ?not|can't|could ?not|unable to) (?:find|open|load|locate|access)/i;
 
@@ -20,11 +21,14 @@ const buildTools: readonly (readonly [tool: RegExp, remedy: string])[] = [
   [/^lein run\b.*/, 'lein uberjar, and then use --program "java -jar target/NAME-standalone.jar"'],
 ];
 
-/** @returns a line to append to the program's `error`, or an empty string */
-export function startAdvice(command: string, cwd: string, error: string): string {
+/**
+ * @param isMissing whether the command itself was not found
+ * @returns a line to append to the program's `error`, or an empty string
+ */
+export function startAdvice(command: string, cwd: string, error: string, isMissing = false): string {
   const tool = buildTools.find(([pattern]) => pattern.test(command));
   if (tool !== undefined) return `\nBuild the program first: ${command.replace(...tool)}`;
-  if (!NOT_FOUND.test(error)) return '';
+  if (!isMissing && !NOT_FOUND.test(error)) return '';
   const script = /^\S+ (?:-\S+ )*([\w./-]+\.(?:py|[cm]?js|rb|sh|jar))(?: |$)/.exec(command)?.[1];
   if (script !== undefined && !existsSync(resolve(cwd, script)))
     return `\nThere is no ${script} in ${cwd}. Correct its path, or keep the scenario beside the program.`;
@@ -33,7 +37,7 @@ export function startAdvice(command: string, cwd: string, error: string): string
   const file = [...wrapperFiles(command, cwd), ...mentioned].find(
     (path) => existsSync(join(cwd, path)) && (WINDOWS || !isCode(join(cwd, path))),
   );
-  if (file === undefined && /^the program (?:was not found|could not be started)/.test(error)) return '';
+  if (file === undefined && isMissing) return '';
   return [
     `\nEach node starts in an empty folder of its own, not in ${cwd}.`,
     `In a script or program, write "${project}/${file ?? 'FILE'}" for ${file ?? 'a file of your project'}.`,

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { ProgramException } from '#protocols/program/exception.ts';
+import type { ProgramException } from '#protocols/kit/programs.ts';
 import { exceptionIn, FAILURE, SURVIVED_LINES, TRACE } from './stack-trace.ts';
 
 /** Enough for a stack trace that leads from the user's line deep into a library. */

@@ -1,10 +1,19 @@
-import { exceptionText } from '#protocols/program/exception.ts';
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { readdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { ProcessOutput } from '#protocols/kit/programs.ts';
 import { TokenBucket } from './token-bucket.ts';
-import { exitedText, FLOODED, garbageText, longLineText, NOT_READING, silentText, startProblem } from './causes.ts';
+import {
+  exitedText,
+  isSpawnMissing,
+  NOT_FOUND,
+  FLOODED,
+  garbageText,
+  longLineText,
+  NOT_READING,
+  silentText,
+  startProblem,
+} from './causes.ts';
 import type { ProcessGroups } from './groups.ts';
 import { isAnswer, modeOf } from './json-line.ts';
 import { prepareFolder } from './node-folder.ts';
@@ -53,6 +62,7 @@ export class SupervisedProcess {
   private answersOwed = 0;
   private silentTicks = 0;
   private dropsLogUntil = 0;
+  private isMissing = false;
   private batch: { stdout: string[]; stderr: string[]; error: string | null } | null = null;
   private readonly memoryKills = new MemoryKills();
   private readonly stdout = new StreamLines();
@@ -80,6 +90,7 @@ export class SupervisedProcess {
     } catch (error) {
       const failure = computerFailure(error, 'the program cannot be started');
       if (failure !== null) this.supervisor.fail(failure);
+      this.isMissing = isSpawnMissing(error);
       this.cause ??= `could not be started: ${startProblem(error)}.`;
     }
     clearInterval(ticker);
@@ -94,7 +105,8 @@ export class SupervisedProcess {
     const ending = this.withoutPaths(`${this.cause}${last || ' It printed nothing.'}`);
     // A program that had to be killed has survived any exception that it logged.
     const exception = isExplained ? this.stderr.exception(this.withoutPaths) : null;
-    this.pending().error = `${exception === null ? 'the' : `${exceptionText(exception)}\nThe`} program ${ending}`;
+    const details = { ...(exception && { exception }), ...(this.isMissing && { isMissing: true }) };
+    Object.assign(this.pending(), { error: `the program ${ending}`, ...details });
   }
 
   /** A program is excused only if it uses the disk, and Synod cannot write there either. Its own word is not enough. */
@@ -147,6 +159,7 @@ export class SupervisedProcess {
       this.supervisor.fail(
         memoryFailure('the program', 'If it happens again, check how much memory the program uses.'),
       );
+    this.isMissing = code !== null && NOT_FOUND.includes(code);
     return exitedText(code, signal) + (byMemory === 'unknown' ? ` ${UNKNOWN_KILLER}` : '');
   }
 

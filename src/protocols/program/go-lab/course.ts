@@ -1,8 +1,5 @@
 /** The limits of the course's tester that concern a whole cluster. labrpc/course.go checks those of one peer. */
 
-/** Ends the text of a failure that Raft itself would allow. */
-export const COURSE_RULE = "This is a rule of the course's tester, not of Raft.";
-
 /** The counts are for three peers on a reliable network. */
 export const courseLimits = { electionSeconds: 5, electionCalls: 30, idleCallsPerSecond: 60 } as const;
 

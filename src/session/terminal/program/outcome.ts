@@ -12,7 +12,8 @@ import { programExactness, type ProgramExactness } from '#cluster/setup/program.
 import type { Run } from '#cluster/setup/run.ts';
 import { rulesOf } from '#protocols/program/rules.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
-import { exceptionOf, failureKey, WHOLE_TRACE, withoutTrace } from '#protocols/program/exception.ts';
+import type { ProcessFailure } from '#protocols/kit/programs.ts';
+import { failureKey, WHOLE_TRACE, withoutTrace, withTrace } from '#protocols/program/exception.ts';
 import { groupBy } from '#util/group-by.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
@@ -27,12 +28,10 @@ import { DecisionJudge } from './decision-judge.ts';
 import { reportedSort } from '#protocols/program/journal.ts';
 import { endsByHand } from '#scenario/trace/lines.ts';
 
-interface ServerFailure {
+interface ServerFailure extends ProcessFailure {
   readonly node: NodeId;
   /** Virtual time, µs. */
   readonly at: number;
-  /** The cause, and the program's last lines. */
-  readonly error: string;
 }
 
 export interface ProgramOutcome {
@@ -98,8 +97,9 @@ export class ProgramJudge {
     this.#decisions.take(event);
     this.#runaway.take(event);
     this.#end = { seq: event.seq + 1, at: event.at };
-    if (event.type === 'crash' && event.error !== '' && !this.#failures.has(event.node))
-      this.#failures.set(event.node, { node: event.node, at: event.at, error: event.error });
+    if (event.type !== 'crash' || event.error === '' || this.#failures.has(event.node)) return;
+    const { node, at, error, exception } = event;
+    this.#failures.set(node, { node, at, error, ...(exception && { exception }) });
   }
 
   /** @param at the end of the run, µs */
@@ -192,7 +192,7 @@ export function outcomeLines(
   const why = explanation.join('\n') || contradiction;
   return [
     ...warnings.flatMap((warning) => labelled('warning', namedIds(warning.text))),
-    ...[...groupBy(failures, ({ error }) => failureKey(error)).values()].flatMap((same) =>
+    ...[...groupBy(failures, failureKey).values()].flatMap((same) =>
       labelled('FAILED', sameFailureText(same, started)),
     ),
     ...(stderr.length > 0 ? labelled('stderr', ['The last lines; --stderr - prints all.', ...stderr].join('\n')) : []),
@@ -209,12 +209,12 @@ export function outcomeLines(
 
 /** Tells once of the servers that failed for the same cause. */
 function sameFailureText(failures: readonly ServerFailure[], started: boolean): string {
-  const { at, error } = failures[0]!;
+  const first = failures[0]!;
   const nodes = nodeList(failures.map(({ node }) => node).sort((a, b) => a - b));
-  const where = `${nodes}${failures.length > 1 ? ', first' : ''} at ${clockText(at)}`;
-  if (exceptionOf(error) === null) return `${where}: ${error}`;
+  const where = `${nodes}${failures.length > 1 ? ', first' : ''} at ${clockText(first.at)}`;
+  if (!first.exception) return `${where}: ${first.error}`;
   // A program that did not start has no log, so its trace could not be asked for.
-  return started ? `${withoutTrace(error)}\nOn ${where}. ${WHOLE_TRACE}` : error;
+  return started ? `${withoutTrace(first)}\nOn ${where}. ${WHOLE_TRACE}` : withTrace(first);
 }
 
 function exactnessText(exactness: ProgramExactness): string {

@@ -1,4 +1,4 @@
-import { exceptionOf, PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
+import { PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
 import { knownTo, votersFor } from '#cluster/world/credits.ts';
 import { applyEvent, createUnshownWorld, type World } from '#cluster/world/world.ts';
 import { requestTypeOf, type RunEvent } from '#cluster/events/events.ts';
@@ -422,7 +422,7 @@ export class RunReport {
   #failure({ verdict, failures, exactness }: ProgramOutcome): string | null {
     if (verdict === 'violation') return null;
     if (this.violated && !this.violationExpected) return `Failed: ${this.#world.violations[0]!.check} was violated.`;
-    if (failures.some(({ error }) => exceptionOf(error))) return PROGRAM_HAS_ERROR;
+    if (failures.some(({ exception }) => exception)) return `Failed: ${PROGRAM_HAS_ERROR}`;
     if (failures.length > 0) return 'Failed: a process of the program ended or hung.';
     if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
     if (impossibleStepText(this.#world) !== null) return `Not passed: step ${this.#world.steps.length} is impossible.`;

@@ -3,6 +3,7 @@ import { shownIslands } from '#cluster/network/bridges.ts';
 import type { ChosenWorld, NodeWorld, Term, World } from '#cluster/world/world.ts';
 import type { FaultSettings, NodeFault } from '#cluster/network/faults/fault.ts';
 import { regionOf } from '#cluster/network/regions.ts';
+import { withTrace } from '#protocols/program/exception.ts';
 import { inRank, type Face, type LabelledValue } from '#protocols/kit/face/face.ts';
 import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
@@ -145,7 +146,7 @@ export function cardOf(world: World, node: NodeWorld, focus: Focus, progress = p
     tally: '',
     mistaken: !withholds && isMistaken(world.chosen.get(slot)),
     restarts: Math.max(0, node.incarnation - 1),
-    error: node.error ?? '',
+    error: withTrace({ error: node.error ?? '', exception: node.exception }),
     diskText: diskText === '' || withholds ? diskText : `${diskText}, unsafe`,
     diskBrief,
     frozen: isFrozen(node, now),

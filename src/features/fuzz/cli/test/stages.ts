@@ -1,4 +1,3 @@
-import { withoutTrace } from '#protocols/program/exception.ts';
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { wallClockFaults } from '#features/fuzz/test/stages.ts';
@@ -97,7 +96,7 @@ export async function runTest(
   } catch (error) {
     if (signal.aborted && error instanceof Refusal) return EXIT_INTERRUPTED;
     if (!(error instanceof StartFailure)) throw error;
-    const text = `Failed: the program did not start. ${error.message.replace(error.reason, withoutTrace)}`;
+    const text = `Failed: the program did not start. ${error.brief}`;
     listener.end({ verdict: 'program-failed', text, stages: [], unchecked: [], warnings: [] }, null);
     return EXIT_PROGRAM;
   }
@@ -122,7 +121,8 @@ async function runStages(
       else files.latest = news.finding;
     },
   });
-  const report = outcome.progress.test!;
+  // Only the window shows the words apart.
+  const { words: _words, ...report } = outcome.progress.test!;
   // A finding that new processes did not repeat shows only that the program is not deterministic.
   const finding = report.verdict === 'not-deterministic' ? null : files.latest;
   end(report, finding && (await files.save(finding)));

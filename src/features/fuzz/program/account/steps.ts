@@ -1,6 +1,7 @@
 /** Tells what the servers of a finding's run reported, and quotes single steps. */
 import { secondsText, type IncidentStep } from '#cluster/checks/incident/incident.ts';
 import type { Run } from '#cluster/setup/run.ts';
+import type { FindingLine } from '#protocols/program/label-account.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import type { ReportedState } from '#protocols/program/checks/facts.ts';
@@ -19,7 +20,7 @@ export type TitledStep = readonly [title: string, step: RecordedStep | undefined
 
 /** The end of an explanation: some lines, and the steps to quote after them. */
 export interface Account {
-  readonly lines: readonly string[];
+  readonly lines: readonly (string | FindingLine)[];
   readonly steps: readonly TitledStep[];
 }
 

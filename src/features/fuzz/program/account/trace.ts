@@ -3,10 +3,10 @@ import type { FuzzRun } from '../../run.ts';
 import type { FindingRecording } from './recording.ts';
 
 /** Lists the steps of a trace up to its failure. */
-export function traceLines({ events }: FindingRecording, { name, title }: NonNullable<FuzzRun['trace']>): string[] {
+export function traceLines({ events }: FindingRecording, { name }: NonNullable<FuzzRun['trace']>): string[] {
   const steps = events.filter((event) => event.type === 'handStep');
   return [
-    `The trace ${name} (${title}) failed at its step ${steps.length}:`,
+    `These steps led to it (from the classic trace ${name}, which other mistakes can fail too):`,
     ...steps.map(({ step }, i) => `  ${i + 1}. ${stepText(step)}`),
   ];
 }

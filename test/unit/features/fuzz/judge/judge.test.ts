@@ -12,7 +12,7 @@ import { ProgramFuzzer } from '#features/fuzz/program/fuzzer.ts';
 import { usualFaults, type ProgramFault } from '#features/fuzz/program/target.ts';
 import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { commandsOf } from '#features/fuzz/judge/healing.ts';
-import { missingIndexIn } from '#cluster/checks/incident/laggard.ts';
+import { readStored } from '#protocols/program/stored-text.ts';
 import { rulesOf } from '#protocols/program/rules.ts';
 import { lockStepRound } from '#features/fuzz/test/lock-step.ts';
 import { finish } from '#cluster/inline/replay.ts';
@@ -91,7 +91,8 @@ describe('recovery', () => {
       text: expect.stringMatching(account),
     });
     expect(required(executed)).toMatch(/^no write succeeded/);
-    expect(missingIndexIn(executed.violation!.text)).toBe(executed.violation!.slot);
+    const stored = readStored(executed.violation!.text);
+    expect(stored.kind === 'laggard' ? stored.missing : 0).toBe(executed.violation!.slot);
   });
 
   it('reads alone are no recovery', () => {
@@ -178,7 +179,7 @@ describe('recovery', () => {
     const executed = trial(programs, requestOf([], 'go-lab .'));
     expect(executed.violation?.check).toBe('Recovery');
     expect(executed.violation!.text).toMatch(/did not catch up in 10 s.*none after it/s);
-    expect(missingIndexIn(executed.violation!.text)).toBe(executed.coverage!.longestLog);
+    expect(readStored(executed.violation!.text)).toEqual({ kind: 'laggard', missing: executed.coverage!.longestLog });
     expect(required(executed, 'go-lab .')).toMatch(/did not reach/);
     expect(trial(programs).violation).toBeNull();
   });

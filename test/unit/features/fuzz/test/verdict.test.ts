@@ -159,7 +159,10 @@ describe('a test', () => {
     ['NoException', 'program-failed'],
   ])('a finding of %s gives the verdict %s', (check, verdict) => {
     const tally = tallyWith();
-    tally.failure = { stage: tally.stages[0]!, finding: { violation: { check, events: [] } } as unknown as Finding };
+    tally.failure = {
+      stage: tally.stages[0]!,
+      finding: { violation: { check, events: [] }, run: { journal: [] } } as unknown as Finding,
+    };
     expect(tally.report(null).verdict).toBe(verdict);
   });
 });

@@ -95,7 +95,9 @@ describe('the traces of a test', SLOW, () => {
     expect([runs, report.verdict]).toEqual([0, 'violation']);
     expect(report.traces!.at(-1)).toEqual({ name: 'commonest-vote', state: 'failed' });
     const { violation, run, end, scenario } = finding!;
-    expect(violation.text).toMatch(/The trace commonest-vote .* step 5:\n {2}1\. n1 prepares 1 for red/);
+    expect(violation.text).toMatch(
+      /classic trace commonest-vote, .*:\n {2}1\. n1 prepares 1 for red.*(?:\n.*){3}\n {2}5\. .*\nThe ballots/,
+    );
     expect(finish(replayTo(new InlineCluster(run.header), run.journal, end))).toBeNull();
     const exitWith = (...edits: Edit[]) => playProgram(startFor(scenario!, 1), decreePrograms(edits).fresh).exitCode;
     expect([exitWith(COMMONEST), exitWith()]).toEqual([6, 0]);
@@ -124,6 +126,14 @@ describe('the traces of a test', SLOW, () => {
       'commonest-vote',
     ]);
   });
+});
+
+it('a finding marks its table of ballots, and leaves it out of its run, whose window draws one', SLOW, () => {
+  const { lines, about, violation } = traced([COMMONEST]).finding!;
+  const table = lines!.filter(({ kind }) => kind === 'table' || kind === 'caption').map(({ text }) => text);
+  expect(lines!.map(({ text }) => text).join('\n')).toBe(violation.text);
+  expect(table[1]).toContain('ballot | proposal');
+  expect(about).toBe(violation.text.replace(`${table.join('\n')}\n`, ''));
 });
 
 describe('a duel', SLOW, () => {

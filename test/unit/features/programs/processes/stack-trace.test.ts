@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest';
 import { StreamLines } from '#features/programs/processes/stream-lines.ts';
-import { exceptionOf, exceptionText, failureKey, failureNotice } from '#protocols/program/exception.ts';
+import { failureKey, failureNotice } from '#protocols/program/exception.ts';
 
 function told(stderr: string): string[] | null {
   const lines = new StreamLines();
   lines.push(`${stderr}\n`);
   const found = lines.exception((text) => text);
   if (found === null) return null;
-  expect(exceptionOf(`${exceptionText(found)}\nThe rest`)).toEqual({ ...found, rest: 'The rest' });
   return [found.error, found.place, found.source];
 }
 
@@ -79,18 +78,24 @@ it.each([
 });
 
 it('errors have one cause if their type and line are the same', () => {
-  const key = (error: string, line: number) => failureKey(`${error}\n  my.py, line ${line}\nThe program exited.`);
+  const key = (error: string, line: number) =>
+    failureKey({ error: 'the program exited.', exception: { error, place: `my.py, line ${line}`, source: '' } });
   expect(key("KeyError: 'a'", 3)).toBe(key("KeyError: 'b'", 3));
   expect(new Set([key('KeyError: 1', 3), key('KeyError: 1', 4), key('TypeError: 1', 3)]).size).toBe(3);
 });
 
 it('a notice begins with the exception, and keeps the trace aside', () => {
-  expect(failureNotice('It failed on n1', 'KeyError: 1\n  my.py, line 3\n    a[1]\nThe program exited.')).toEqual({
+  expect(
+    failureNotice('It failed on n1', {
+      error: 'the program exited.',
+      exception: { error: 'KeyError: 1', place: 'my.py, line 3', source: 'a[1]' },
+    }),
+  ).toEqual({
     title: 'KeyError: 1',
     detail: 'my.py, line 3:\na[1]\nIt failed on n1.',
     more: 'The program exited.',
   });
-  expect(failureNotice('It failed on n1', 'the program hung.\nLast lines:\n  a, line 1')).toEqual({
+  expect(failureNotice('It failed on n1', { error: 'the program hung.\nLast lines:\n  a, line 1' })).toEqual({
     title: 'It failed on n1',
     detail: 'The program hung.\nLast lines:\n  a, line 1',
   });
