@@ -28,7 +28,7 @@ export const useColumn = defineStore('column', () => {
     const { title = '', about = '' } = run.session ?? {};
     if (run.program === null || readStored(title).kind !== 'finding') return [];
     const stored = readStored(about);
-    return (run.face.phases && stored.kind === 'ballot-table' ? stored.rest : about).split('\n').filter(Boolean);
+    return (run.face.phases && stored.kind === 'table' ? stored.rest : about).split('\n').filter(Boolean);
   });
   /** A program's failure that no live check reports. It may yet recover, so only a paused run is interrupted. */
   const incident = computed(() => {

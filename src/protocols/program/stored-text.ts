@@ -24,7 +24,7 @@ export type StoredSentence =
   | { readonly kind: 'finding'; readonly check: string }
   /** `missing` is the first index that the server lacks. */
   | { readonly kind: 'laggard'; readonly missing: number }
-  | { readonly kind: 'ballot-table'; readonly rest: string }
+  | { readonly kind: 'table'; readonly rest: string }
   | { readonly kind: 'course-rule' }
   /** `servers` are the IDs that it mentions, such as `n1`. */
   | { readonly kind: 'other'; readonly servers: readonly string[] };
@@ -34,7 +34,7 @@ export function readStored(text: string): StoredSentence {
   const [check, index] = [TITLE, LAGGARD].map((pattern) => pattern.exec(text)?.[1]);
   if (check !== undefined) return { kind: 'finding', check };
   if (index !== undefined) return { kind: 'laggard', missing: Number(index) + 1 };
-  if (BALLOT_TABLE.test(text)) return { kind: 'ballot-table', rest: text.replace(BALLOT_TABLE, '') };
+  if (BALLOT_TABLE.test(text)) return { kind: 'table', rest: text.replace(BALLOT_TABLE, '') };
   if (text.includes(COURSE_RULE)) return { kind: 'course-rule' };
   return { kind: 'other', servers: text.match(/\bn\d+\b/g) ?? [] };
 }

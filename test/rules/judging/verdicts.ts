@@ -202,7 +202,7 @@ export const verdicts: RuleTable = {
     },
     {
       rule: 'a doubt keeps a stage from passing',
-      edit: ['rounds > 0 && !doubt', 'rounds > 0'],
+      edit: ['rounds >= needed && !doubt', 'rounds >= needed'],
       test: ['unit/features/fuzz/test/verdict.test.ts', 'a doubt keeps a stage from passing'],
     },
     {
@@ -261,7 +261,7 @@ export const verdicts: RuleTable = {
     },
     {
       rule: 'a process that ends is a failure of a run',
-      edit: ["if (event.type === 'crash' &&", 'if (false &&'],
+      edit: ["if (event.type !== 'crash' ||", 'if (true ||'],
       test: [
         'unit/session/terminal/program/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',
@@ -269,7 +269,7 @@ export const verdicts: RuleTable = {
     },
     {
       rule: 'a crash by command is no failure',
-      edit: ["event.error !== '' &&", ''],
+      edit: ["event.error === '' ||", ''],
       test: [
         'unit/session/terminal/program/outcome.test.ts',
         'a process that ends is a failure, and a crash by command is none',

@@ -50,7 +50,7 @@ it.each([
   ['Agreement violated, seed 7', { kind: 'finding', check: 'Agreement' }],
   [stuckText(2, 4, 9), { kind: 'laggard', missing: 5 }],
   [lateText(2, 1e7, 0, 9), { kind: 'laggard', missing: 1 }],
-  [`n1 broke a rule\n${TABLE}The step`, { kind: 'ballot-table', rest: 'n1 broke a rule\nThe step' }],
+  [`n1 broke a rule\n${TABLE}The step`, { kind: 'table', rest: 'n1 broke a rule\nThe step' }],
   [`the program exited:\n  ${/courseRule += "\\n(.*)"/.exec(course)![1]}`, { kind: 'course-rule' }],
   ['Lease violated, by n1 and n12', { kind: 'other', servers: ['n1', 'n12'] }],
 ])('a stored sentence is read as its kind and arguments: %j', (text, stored) => {
