@@ -1,0 +1,62 @@
+/** Shares the window's room among the stage, the lower panel, the columns and the sheet. */
+import { computed, type Ref } from 'vue';
+import { useSize } from '../lib/use-size.ts';
+import { preferredRowsHeight } from '#view/stage/rows/placed-rows.ts';
+import { useColumn } from '../stores/column.ts';
+import { useRun } from '../stores/run.ts';
+import { useShownLesson } from '../stores/shown-lesson.ts';
+import { useStage } from '../stores/stage.ts';
+import { useUi } from '../stores/ui.ts';
+
+/** Sizes, px. */
+export const RIGHT_MIN = 300;
+const TABS_HEIGHT = 36;
+export const LOWER_MIN = 120;
+const STAGE_MIN = 240;
+const BARS_HEIGHT = 90;
+
+export function useFrameSizes(whole: Ref<HTMLElement | null>) {
+  const run = useRun();
+  const lesson = useShownLesson();
+  const ui = useUi();
+  const stage = useStage();
+  const column = useColumn();
+
+  const size = useSize(whole);
+  const height = computed(() => size.value.height || window.innerHeight);
+  const rightWidth = computed(() => {
+    const share = column.card === null || column.hasSide ? 0.22 : 0.26;
+    const width = size.value.width || window.innerWidth;
+    return ui.rightWidth || Math.round(Math.min(380, Math.max(RIGHT_MIN, share * width)));
+  });
+  const sheetMax = computed(() => Math.max(LOWER_MIN, height.value - BARS_HEIGHT - STAGE_MIN));
+  const sheetHeight = computed(() => Math.min(sheetMax.value, ui.sheetHeight || Math.round(0.44 * height.value)));
+  const lengths = computed(() => ({
+    '--column': `min(${rightWidth.value}px, ${column.hasSide && column.card !== null ? 30 : 55}vw)`,
+    '--stage': `${height.value - BARS_HEIGHT - sheetHeight.value}px`,
+  }));
+  const isInSight = (part: typeof column.sheet): boolean => column.sheet === null || column.sheet === part;
+
+  const tabsHeight = computed(() => (ui.presenting ? 0 : TABS_HEIGHT));
+  /** Every view gets the same height, so that the stage keeps its size. Few rows would leave the others too little. */
+  const lowerHeight = computed(() => {
+    const rows = preferredRowsHeight(
+      Math.max(ui.presenting ? 1 : 5, run.nodes.length),
+      !run.protocol.leaders && run.face.phases !== undefined,
+    );
+    return ui.lowerHeight || Math.max(tabsHeight.value + rows, ui.presenting ? 0 : Math.round(0.3 * height.value));
+  });
+  const hasLower = computed(() => !lesson.hides('table'));
+  const isStageCovered = computed(
+    () => hasLower.value && ui.lowerOpen && ui.lowerFull && !ui.presenting && isInSight('lower'),
+  );
+  /** The lower part shrinks to give the islands this height, px. */
+  const stageMinHeight = computed(() => (ui.presenting || isStageCovered.value ? 0 : stage.leastHeight));
+  const rows = computed(() => {
+    const most = `min(${lowerHeight.value}px, ${ui.lowerHeight > 0 ? 65 : 46}%)`;
+    const lower = ui.lowerOpen ? `minmax(${tabsHeight.value}px, ${most})` : `${tabsHeight.value}px`;
+    return `auto minmax(min(${stageMinHeight.value}px, 65%), 1fr) ${hasLower.value ? `1px ${lower}` : '0 0'} auto`;
+  });
+
+  return { rightWidth, sheetMax, sheetHeight, lengths, isInSight, lowerHeight, hasLower, isStageCovered, rows };
+}
