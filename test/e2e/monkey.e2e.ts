@@ -42,13 +42,15 @@ test('the monkey walks through a challenge @long', async ({ launch, folder }) =>
   expect(driver.log.join('\n')).toContain('Start again');
 });
 
-for (const name of ['lesson-1', 'lesson-5']) {
+for (const name of ['lesson-0', 'lesson-1', 'lesson-5']) {
   test(`the monkey walks through ${name} @long`, async ({ launch, folder }) => {
-    test.setTimeout(TEST_MS * Math.ceil(moves / 10));
+    test.setTimeout(4 * TEST_MS);
     const driver = new Driver(await launch({ args: ['--seed', '1'] }));
     await driver.install(folder, seed);
-    await new Walk(driver, seed, 'paxos').throughLesson(name, moves);
-    expect(driver.log.join('\n')).toContain('Show me');
+    await new Walk(driver, seed, 'paxos').throughLesson(name).catch((cause: unknown) => {
+      throw new Error(`The steps of the monkey:\n${driver.log.join('\n')}`, { cause });
+    });
+    expect(driver.log.join('\n')).toMatch(/Show me.*^answer \d.*“Next”/ms);
   });
 }
 

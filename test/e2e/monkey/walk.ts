@@ -1,5 +1,5 @@
 /** Random moves in each mode in turn. If a move leaves the mode, the next one re-enters it. */
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { SPEED_MIN } from '#cluster/events/frames.ts';
 import { Person } from '../person.ts';
 import { Dice } from './dice.ts';
@@ -25,6 +25,8 @@ const EVENTS_MAX = 10_000;
 /** The most virtual time, in µs, that one animation frame covers at the slowest playback speed. */
 const FRAME_US = 2000;
 const ATTEMPTS_MAX = 10;
+/** A step takes two moves, and more if a random one goes back or leaves the lesson. */
+const LESSON_MOVES_MAX = 100;
 const STEP_CONTROLS =
   /^(learns|crashes|restarts|Heal|all talk|drop all|Only my click|Restore|Done|\d+ lines? w|(Line|Step) \d+:|Edit as text|Play the steps|\d+ waiting at )/;
 const LECTURE_KEYS = ['ArrowLeft', 'ArrowRight', 'PageUp', 'PageDown', 'Home'];
@@ -88,18 +90,40 @@ export class Walk {
     if (modes.includes('compare')) await this.#saveUneven();
   }
 
-  async throughLesson(name: string, length: number): Promise<void> {
+  /** Takes a lesson to its ending, with a random move before and after each answer. */
+  async throughLesson(name: string): Promise<void> {
     const [driver, dice] = [this.#driver, this.#dice];
     const card = driver.page.getByRole('region', { name: 'Lesson', exact: true });
-    for (let move = 1; move <= length; move++) {
+    for (let move = 1, isAtEnding = false; !isAtEnding; move++) {
+      expect(move, `moves to the ending of ${name}`).toBeLessThan(LESSON_MOVES_MAX);
       dice.turn = `${name} ${move}`;
       if (driver.view.comparing)
         await driver.step('close the comparison', () => driver.app.request('compare:close', undefined));
       if (!(await card.isVisible()))
         await driver.step(`open ${name}`, () => driver.app.request('learn:open', { name }).then(() => card.waitFor()));
-      await this.#click(/^(Show me|Next|Run it|Run it again|Reset step)$/);
+      await this.#advanceLesson(card);
+      isAtEnding = await card.locator('.learned').first().isVisible();
       await this.#move();
     }
+  }
+
+  /** Answers the open step and plays it to its end, or goes on to the next one. */
+  async #advanceLesson(card: Locator): Promise<void> {
+    const driver = this.#driver;
+    const answers = await card.locator('.answer:enabled').count();
+    if (answers > 0) {
+      const answer = Math.floor(this.#dice.share('answer') * answers);
+      await driver.step(`answer ${answer + 1}`, () => card.locator('.answer').nth(answer).click());
+    } else await this.#click(/^(Show me|Next|Run it|Run it again)$/);
+    // A run that has strayed from the step never reaches its end.
+    const playing = card
+      .and(driver.page.locator('[data-phase="running"]'))
+      .filter({ hasNot: driver.page.getByRole('button', { name: 'Run it again' }) });
+    if (!(await playing.isVisible())) return;
+    await driver.step('play the step to its end', async () => {
+      await driver.app.request('playback:set', { speed: 'max' });
+      await expect(playing.filter({ hasText: 'Watch what happens' })).toBeHidden();
+    });
   }
 
   /**
