@@ -3,6 +3,7 @@
 import { computed, onUnmounted, ref, watch } from 'vue';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { shortened } from '#util/graphemes.ts';
+import { rolesOf } from '#view/model/voters.ts';
 import { fateOf } from '#view/model/words.ts';
 import { useRun } from '../stores/run.ts';
 import { proposalSentence, rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
@@ -74,7 +75,8 @@ const cardLines = computed(() => {
   const card = props.card;
   if (card === null || !rested.value) return null;
   const lines = isClient(card.node) ? clientLines(card) : serverLines(card);
-  const roles = Object.entries(run.face.roles).filter(([role]) => card.roles.split(', ').includes(role));
+  const held = card.roles === '' ? [] : rolesOf(run.world!, card.node);
+  const roles = Object.entries(run.face.roles).filter(([role]) => held.includes(role));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
   const duties = isClient(card.node) ? '' : roles.map(([, { duty }]) => duty).join(', ');
   return {

@@ -34,7 +34,7 @@ export function useStageFocus(root: Readonly<Ref<HTMLElement | null>>, roving: R
       .filter(({ perNode, chords }) => perNode && chords)
       .map(({ id }) => actions.bind(id, roving.value ?? null))
       .filter(({ blocked }) => blocked === null)
-      .map(({ action, title }) => `${keyNames(action.chords![0]!).join('+')}: ${title.replace(/…$/, '')}`)
+      .map(({ action, title }) => `${keyNames(action.chords![0]!).join('+')}: ${title}`)
       .concat('Arrow keys: Other nodes'),
   );
 

@@ -30,6 +30,8 @@ const TYPE_MAX = 22;
 export interface PacketLabels {
   /** Returns a packet's label; empty for one that stays plain. */
   labelOf(packet: PacketWorld): string;
+  /** Returns its label at its shortest. */
+  briefOf(packet: PacketWorld): string;
   /** Returns the wordings, longest first, of a packet that must be labelled; none for any other. */
   reportOf(packet: PacketWorld): readonly Statement[];
   /** Returns the ballot that a packet belongs to; empty if it has none. */
@@ -74,6 +76,10 @@ export function pillLabels(protocol: AnyProtocol, face: Face, focus: () => numbe
     labelOf(packet) {
       const { label, slot, report } = known(packet);
       return `${report[0]?.text ?? label}${placeOf(slot)}`;
+    },
+    briefOf(packet) {
+      const message = face.pillName && protocol.decode(packet.kind, new Reader(packet.body));
+      return face.pillName?.(message as never) || shortened(packetLabel(protocol, packet), TYPE_MAX);
     },
     rankOf: (packet) => known(packet).rank,
     reportOf(packet) {

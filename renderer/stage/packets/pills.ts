@@ -7,6 +7,7 @@ import { isClient } from '#protocols/kit/protocol.ts';
 import { textWidth } from '#view/picture/shapes.ts';
 import type { Lanes } from '#view/stage/layout/flight.ts';
 import { clamp, overlaps, type Point, type Rect } from '#view/stage/layout/geometry.ts';
+import type { PacketLabels } from './packet-text.ts';
 import type { Disc } from './separate-packets.ts';
 
 export const PILL = { height: 24, font: 14, padding: 5, widthMax: 270 };
@@ -58,30 +59,16 @@ export function pillBox(pill: Pill, at: number): Rect {
 
 export class Pills {
   private readonly lanes: Lanes;
-  private readonly labelOf: (packet: PacketWorld) => string;
+  private readonly labels: PacketLabels;
   private readonly inkOf: (packet: PacketWorld) => string;
-  private readonly reportOf: (packet: PacketWorld) => readonly { readonly text: string }[];
-  private readonly rankOf: (packet: PacketWorld) => string;
   private pills: Pill[] = [];
   /** The discs that `pills` avoid for their whole flight; `null` if they were placed for one paused moment. */
   private plannedFor: readonly Disc[] | null = null;
   private tried = new WeakSet<PacketWorld>();
 
-  /**
-   * @param labelOf returns an empty string for a packet that stays plain
-   * @param reportOf returns the wordings of a packet that gets a pill of its own, before all others
-   */
-  constructor(
-    lanes: Lanes,
-    labelOf: Pills['labelOf'],
-    inkOf: Pills['inkOf'],
-    reportOf: Pills['reportOf'] = () => [],
-    rankOf: Pills['rankOf'] = () => '',
-  ) {
-    this.rankOf = rankOf;
-    this.reportOf = reportOf;
+  constructor(lanes: Lanes, labels: PacketLabels, inkOf: Pills['inkOf']) {
     this.lanes = lanes;
-    this.labelOf = labelOf;
+    this.labels = labels;
     this.inkOf = inkOf;
   }
 
@@ -92,7 +79,11 @@ export class Pills {
     this.plannedFor = playing ? space.discs : null;
     this.pills = this.pills.filter(({ packet }) => packets.includes(packet));
     for (const packet of packets) {
-      if (this.tried.has(packet) || this.reportOf(packet).length === 0 || this.lanes.isCut(packet.from, packet.to))
+      if (
+        this.tried.has(packet) ||
+        this.labels.reportOf(packet).length === 0 ||
+        this.lanes.isCut(packet.from, packet.to)
+      )
         continue;
       this.tried.add(packet);
       this.placeReport(packet, space, now, playing);
@@ -103,10 +94,10 @@ export class Pills {
       .filter((packet) => !this.tried.has(packet) && !this.lanes.isCut(packet.from, packet.to))
       .filter((packet) => !playing || carriers.has(packet.packet) || packetProgress(packet, now) <= LATE)
       .sort((a, b) => priority(b) - priority(a) || b.due - a.due);
-    const broadcastOf = (packet: PacketWorld): string => `${this.inkOf(packet)} ${this.labelOf(packet)}`;
+    const broadcastOf = (packet: PacketWorld): string => `${this.inkOf(packet)} ${this.labels.labelOf(packet)}`;
     for (const first of fresh) {
       if (this.pills.length >= PILLS_MAX) break;
-      if (this.tried.has(first) || this.labelOf(first) === '') continue;
+      if (this.tried.has(first) || this.labels.labelOf(first) === '') continue;
       const isSame = (packet: PacketWorld): boolean =>
         packet.kind === first.kind && broadcastOf(packet) === broadcastOf(first);
       const broadcast = fresh.filter(isSame);
@@ -123,16 +114,16 @@ export class Pills {
 
   /** Returns a packet's labels, longest first. In a duel its ballot stays to the last, since only that tells the rivals apart. */
   private wordings(packet: PacketWorld, all: readonly PacketWorld[]): string[] {
-    const [label, rank] = [this.labelOf(packet), this.rankOf(packet)];
-    const kind = label.split(/[ ,]/)[0]!;
-    const hasRival = rank !== '' && all.some((other) => ![rank, ''].includes(this.rankOf(other)));
+    const [label, rank] = [this.labels.labelOf(packet), this.labels.rankOf(packet)];
+    const kind = this.labels.briefOf(packet);
+    const hasRival = rank !== '' && all.some((other) => ![rank, ''].includes(this.labels.rankOf(other)));
     return hasRival ? [label, `${kind} ${rank}`, rank] : [label, kind];
   }
 
   /** Ordinary pills give way to a report. Without any room, its shortest wording stands on its lane all the same. */
   private placeReport(packet: PacketWorld, space: PillSpace, now: number, playing: boolean): void {
-    const texts = this.reportOf(packet).map(({ text }) => text);
-    const reports = this.pills.filter((other) => this.reportOf(other.packet).length > 0);
+    const texts = this.labels.reportOf(packet).map(({ text }) => text);
+    const reports = this.pills.filter((other) => this.labels.reportOf(other.packet).length > 0);
     let found: Pill | undefined;
     for (const pill of this.candidates([packet], space, texts, WIDE_FITS)) {
       if (reports.some((other) => meet(pill, other, now, playing))) continue;
@@ -141,7 +132,7 @@ export class Pills {
     }
     if (found === undefined) {
       // A second copy of a report that is in sight would only hide the first.
-      if (reports.some((other) => this.labelOf(other.packet) === this.labelOf(packet))) return;
+      if (reports.some((other) => this.labels.labelOf(other.packet) === this.labels.labelOf(packet))) return;
       const [{ x, y }, width] = [this.pointsOn(packet, 0)[STEPS / 3]!, widthOf(texts.at(-1)!)];
       const spot = { x: inSight(x, width, space), y };
       found = { packet, text: texts.at(-1)!, width, start: spot, end: spot };

@@ -83,15 +83,12 @@ export class Painter {
   private halosAt = -Infinity;
   private breaksAt = -Infinity;
 
-  /**
-   * @param labelOf returns a packet's label, or an empty string
-   */
   constructor(
     places: PaintTargets,
     kinds: readonly MessageKind[],
     palette: Palette,
     inkOf: PacketInks,
-    { labelOf, reportOf, rankOf }: PacketLabels,
+    labels: PacketLabels,
   ) {
     this.places = places;
     this.palette = palette;
@@ -102,9 +99,9 @@ export class Painter {
     this.packets = new Packets(packets, kinds, palette, this.flights, inkOf);
     this.retraced = new Packets(packets, kinds, palette, this.flights, inkOf);
     const colourOf = (packet: PacketWorld): string => this.packets.colourOf(packet);
-    this.retraces = new Retraces(labelOf);
-    this.pills = new Pills(this.flights, labelOf, inkOf, reportOf, rankOf);
-    this.reportOf = reportOf;
+    this.retraces = new Retraces(labels.labelOf);
+    this.pills = new Pills(this.flights, labels, inkOf);
+    this.reportOf = labels.reportOf;
     this.pillPainter = new PillPainter(tags, kinds, inkOf);
     this.halos = new Halos(halos);
     this.pulses = new Pulses(halos, colourOf);

@@ -250,6 +250,10 @@ function keyOf({ pattern, count }: Trigger): string {
   return JSON.stringify([pattern, count]);
 }
 
-export function refusalText({ at, command, error }: RefusedCommand): string {
-  return `"${command.type}" at ${at / 1_000_000} s was skipped: ${namedIds(error)}. The run continues.`;
+export function refusalText(refused: RefusedCommand): string {
+  return `${skippedText(refused)}. The run continues.`;
+}
+
+export function skippedText({ at, command, error }: RefusedCommand): string {
+  return `"${command.type}" at ${at / 1_000_000} s was skipped: ${namedIds(error)}`;
 }

@@ -21,7 +21,7 @@ import { parsed } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
 import { labelBreaches } from './labels/unchecked.ts';
-import { paxosPill } from './labels/pill.ts';
+import { paxosPill, pillName } from './labels/pill.ts';
 import { quorumNoun, sizesIn } from './labels/quorums.ts';
 
 const rankOf: Face['rank'] = ({ round, node }) => ({
@@ -157,6 +157,7 @@ export const programFace: Face = {
     return typeof term === 'number' && Number.isSafeInteger(term) ? ofTerm(term) : null;
   },
   pill: (message: ProgramMessage) => paxosPill(message, messageKinds[message.kind]!.name),
+  pillName,
   logRows: (replica) => [
     termOf(replica),
     replica.highest > 0 ? progressFact('committed', replica) : fact('', null, (replica as ReportedReplica).role),

@@ -29,7 +29,7 @@ import {
   replicating,
 } from '../log-family/face.ts';
 import type { RaftMessage } from './machine/messages.ts';
-import { pill } from './pill.ts';
+import { pill, pillName } from './pill.ts';
 import type { EntryView, RaftReplica, RaftSlot } from './machine/view.ts';
 import { breaches } from './breaches.ts';
 import { elections } from './elections.ts';
@@ -281,6 +281,7 @@ export const raftFace: Face = {
   now,
   readableValue: commandOfClient,
   pill,
+  pillName,
   rankedPills: ['request-vote', 'vote', 'refuse'],
   owner: ownerBy<RaftMessage['type']>(
     ['request-vote', 'append-entries', 'install-snapshot'],

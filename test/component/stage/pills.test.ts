@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
+import { pillLabels, type PacketLabels } from '#renderer/stage/packets/packet-text.ts';
 import { pillBox, Pills } from '#renderer/stage/packets/pills.ts';
 import { Retraces } from '#renderer/stage/packets/retraces.ts';
 import { BreakPainter } from '#renderer/stage/paint/paint-breaks.ts';
@@ -26,6 +26,13 @@ const packetOf = (label: string, from = 1, to = 2, due = 1000) =>
     body: new TextEncoder().encode(label),
   }) as PacketWorld;
 
+const pillsOn = (lanes: Lanes, labels: Partial<PacketLabels> = {}) =>
+  new Pills(
+    lanes,
+    { labelOf, briefOf: (packet) => labelOf(packet).split(' ')[0]!, reportOf: () => [], rankOf: () => '', ...labels },
+    () => '--text-2',
+  );
+
 function lanesOf(places: readonly (readonly [x: number, y: number])[]) {
   const discs = places.map(([x, y], i) => ({ node: i + 1, x, y, reach: 32 }));
   const lanes = new Lanes(discs.length);
@@ -41,7 +48,7 @@ it.each([3, 5, 9])('in a duel among %i nodes each broadcast keeps one pill, whic
   const packets = labels.flatMap((label, i) =>
     discs.flatMap(({ node }) => (node === i + 1 ? [] : packetOf(label, i + 1, node))),
   );
-  const pills = new Pills(lanes, labelOf, () => '--text-2');
+  const pills = pillsOn(lanes);
   const carriers = new Set<PacketWorld>();
   for (let now = 0; now < 1000; now += 30) {
     const placed = pills.place(packets, { discs, words: () => [] }, now, true);
@@ -61,7 +68,7 @@ it.each([5, 9])('among %i nodes every report gets a pill of its own, however lat
   const reports = [2, 3, 4].map((from) => packetOf('report', from, 1));
   const reportOf = (packet: PacketWorld) =>
     reports.includes(packet) ? [{ text: 'promise 2.1, voted red in 1.5' }, { text: 'red in 1.5' }] : [];
-  const pills = new Pills(lanes, labelOf, () => '--text-2', reportOf);
+  const pills = pillsOn(lanes, { reportOf });
   pills.place(plain, { discs, words: () => [] }, 0, true);
   const placed = pills.place([...plain, ...reports], { discs, words: () => [] }, 900, true);
   expect(placed.filter(({ text }) => text.endsWith('red in 1.5')).map(({ packet }) => packet)).toEqual(reports);
@@ -74,12 +81,7 @@ it.each([0, 1000])('a pill beside the edge stays on the stage, with text that re
     [40, 0],
     [40, 200],
   ]);
-  const pills = new Pills(
-    lanes,
-    labelOf,
-    () => '--text-2',
-    () => [{ text: 'voted badger in 1.2, instance 2' }],
-  );
+  const pills = pillsOn(lanes, { reportOf: () => [{ text: 'voted badger in 1.2, instance 2' }] });
   const space = { discs, width: 360, words: () => [squareAround({ x: 0, y: 0 }, reach)] };
   const [pill] = pills.place([packetOf('report', 1, 2)], space, 500, false);
   expect(pillBox(pill!, 500).left).toBeGreaterThanOrEqual(0);
@@ -94,7 +96,7 @@ it.each([
     [140, 0],
   ]);
   const rankOf = (packet: PacketWorld) => labelOf(packet).split(' ')[1]!;
-  const pills = new Pills(lanes, labelOf, () => '--text-2', undefined, rankOf);
+  const pills = pillsOn(lanes, { rankOf });
   const packets = labels.map((label) => packetOf(label));
   expect(pills.place(packets, { discs, words: () => [] }, 0, false)[0]!.text).toBe(text);
 });
@@ -105,9 +107,7 @@ it('a packet stays plain if text leaves no room for its pill', () => {
     [300, 0],
   ]);
   const words = () => [squareAround({ x: 150, y: 0 }, 150)];
-  expect(
-    new Pills(lanes, labelOf, () => '--text-2').place([packetOf('prepare 1.1')], { discs, words }, 0, false),
-  ).toEqual([]);
+  expect(pillsOn(lanes).place([packetOf('prepare 1.1')], { discs, words }, 0, false)).toEqual([]);
 });
 
 it.each([
@@ -118,7 +118,12 @@ it.each([
   ['twophase', [/^prepare$/, /^yes$/, /^commit$/]],
 ])('pills use the words of %s', async (protocol, expected) => {
   const { run } = await scene({ protocol, nodes: 3, seed: 3, us: 14_000_000 });
-  const labels = run.arrivals.map(({ packet }) => packet).map(pillLabels(run.protocol, run.face, () => 1).labelOf);
+  const packets = run.arrivals.map(({ packet }) => packet);
+  const words = pillLabels(run.protocol, run.face, () => 1);
+  const labels = packets.map(words.labelOf);
+  expect(labels.filter((label, i) => label !== '' && label.split(/[ ,]/)[0] !== words.briefOf(packets[i]!))).toEqual(
+    [],
+  );
   expect(expected.filter((pattern) => !labels.some((label) => pattern.test(label)))).toEqual([]);
 });
 

@@ -166,7 +166,11 @@ function fromScenario(setup: ChallengeSetup, text: string, name: string): Challe
     const answer = source.given as SettingsTree;
     if (answer.trace === undefined && answer.commands === undefined && !isSaved)
       throw new Refusal(`the scenario has no "${allowsByHand(header) ? 'trace' : 'commands'}"`);
-    const { trace, commands, until, remarks } = scenarioIn(source, movesInChallenge(setup, answer));
+    const read = scenarioIn(source, movesInChallenge(setup, answer));
+    const { trace, commands, until, fieldRemarks = [], stepRemarks = [] } = read;
+    const aboutSteps = fieldRemarks.filter(
+      ({ field, message }) => field.startsWith('trace') || stepRemarks.some((one) => one.message === message),
+    );
     return {
       lines:
         trace?.steps.map((step, index) => ({ command: { type: 'step', step }, where: `step ${index + 1}` })) ?? null,
@@ -178,7 +182,7 @@ function fromScenario(setup: ChallengeSetup, text: string, name: string): Challe
         ...[...new Set([...ignoredFields(setup, answer), ...differing])].map(
           (field) => `"${field}" is not as in the challenge, and was ignored`,
         ),
-        ...remarks.filter((remark) => /: trace\b|: commands\b.* was read as/.test(remark)),
+        ...aboutSteps.map((remark) => remark.text),
       ],
     };
   });

@@ -6,7 +6,7 @@ import { CommandError, NEED_A_STEP, type Command } from '#cluster/commands/comma
 import { fileProblemText } from '#cluster/run-file/error.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import { resolveRoles } from '#cluster/script/leader-placeholder.ts';
-import { refusalText } from '#cluster/script/script.ts';
+import { skippedText } from '#cluster/script/script.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { withClients } from '#cluster/network/topology.ts';
 import { paperText } from '#features/search/futures/answer.ts';
@@ -110,7 +110,7 @@ class StepRehearsal {
     // A run can pause only between microseconds, so finish the microsecond in which the condition came true.
     this.#runFor('for', step.until === null ? step.for : Math.max(1, step.for));
     const [refused] = observed.cluster.scheduler.refused;
-    if (refused !== undefined) this.#fail([], refusalText(refused).replace('. The run continues.', ''));
+    if (refused !== undefined) this.#fail([], skippedText(refused));
     const after = observed.position;
     const states = ({ expect, exact }: StepExpectations, judge: ExactJudge, byPaper: boolean) => [
       ...(expect.length === 0 ? [] : this.#judgeRun(expect, before.end).expectations),

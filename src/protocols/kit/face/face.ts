@@ -313,6 +313,8 @@ export interface Face {
   cargo?(message: never): Cargo | null;
   /** Returns a packet's label on the stage, such as `prepare 3.1`. If absent or empty, the name of its kind. */
   pill?(message: never): string;
+  /** Returns the label's one word, for a crowded stage. If absent or empty, the name of its kind. */
+  pillName?(message: never): string;
   /** The messages whose pill names a rank that is a bare number. */
   readonly rankedPills?: readonly string[];
   /** Returns the rows of a node's card for one slot. `slot` is undefined if the node has no state for it. */

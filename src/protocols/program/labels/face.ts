@@ -12,7 +12,7 @@ import type { PaxosSlot } from '../../paxos-family/view.ts';
 import { programFace } from '../face.ts';
 import { decidingKinds, type ProgramMessage } from '../messages.ts';
 import { elections, phases, phasesIn } from './phases.ts';
-import { paxosPill } from './pill.ts';
+import { paxosPill, pillName } from './pill.ts';
 import { LATEST_SHOWN } from './view.ts';
 import { labelBreaches } from './unchecked.ts';
 
@@ -56,6 +56,7 @@ export const decidingProgramFace: Face = {
     )[0]?.rank ?? null,
   owner: (message) => phases.read(message as ProgramMessage)?.rank.node ?? null,
   pill: (message: ProgramMessage) => paxosPill(message, decidingKinds[message.kind]!.name),
+  pillName,
   pendingProposal(cluster, slot, hidesGoal) {
     const proposal = pendingProposalOf(cluster, slot, hidesGoal);
     return proposal && { ...proposal, value: (slot as PaxosSlot).proposing!.wanted || 'a value' };

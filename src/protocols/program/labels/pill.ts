@@ -18,3 +18,5 @@ export function paxosPill({ labels = [], type, body }: ProgramMessage, kind: str
   const value = kind === 'accept' ? shortened(label?.value ?? field('value'), VALUE_MAX) : '';
   return [label?.is ?? type, ballot, value].filter(Boolean).join(' ');
 }
+
+export const pillName = ({ labels = [] }: ProgramMessage): string => mainLabel(labels)?.is ?? '';
