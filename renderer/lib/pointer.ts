@@ -9,5 +9,8 @@ export const isTouch = shallowRef(globalThis.matchMedia?.('(pointer: coarse)').m
 
 globalThis.addEventListener?.('pointerdown', ({ pointerType }) => (isTouch.value = pointerType === 'touch'), true);
 
-/** Fits an instruction, which is written for a mouse, to the pointer in use. */
+export const clickWord = (): string => (isTouch.value ? 'Tap' : 'Click');
+export const pressWords = (): string => (isTouch.value ? 'Tap' : 'Click or Enter');
+
+/** Fits what the author of a lesson or challenge wrote for a mouse to the pointer in use. */
 export const forPointer = (text: string): string => (isTouch.value ? touchText(text) : text);

@@ -16,7 +16,7 @@ import { useSelection } from '../../stores/selection.ts';
 import { useUi } from '../../stores/ui.ts';
 import { moveFocus } from '../../lib/embedded.ts';
 import { onDemand } from '../../lib/on-demand.ts';
-import { forPointer, isTouch } from '../../lib/pointer.ts';
+import { clickWord, pressWords, isTouch } from '../../lib/pointer.ts';
 import { useTokens } from '../../lib/tokens.ts';
 import { useSize } from '../../lib/use-size.ts';
 import LowerTools from '../lower/LowerTools.vue';
@@ -91,7 +91,7 @@ const tip = computed(() => {
 const hint = computed(() => {
   const { click, menu: more } = offersAt(shown.value.world!, table.value!, pointed.value);
   const hints = [
-    click && `${forPointer('Click or Enter')}: ${click.title[0]!.toLowerCase()}${click.title.slice(1)}.`,
+    click && `${pressWords()}: ${click.title[0]!.toLowerCase()}${click.title.slice(1)}.`,
     more.length > (click ? 1 : 0) && (isTouch.value ? 'Hold for more.' : 'Its menu has more.'),
   ];
   return hints.filter(Boolean).join(' ');
@@ -245,8 +245,8 @@ function svg(): string {
       data-log-legend
       @close="closeAside"
     >
-      <p v-for="[sign, meaning] in rowsLegend(shown.world!)" :key="sign">
-        <b class="semibold">{{ sign }}:</b> {{ forPointer(meaning) }}
+      <p v-for="[sign, meaning] in rowsLegend(shown.world!, clickWord())" :key="sign">
+        <b class="semibold">{{ sign }}:</b> {{ meaning }}
       </p>
     </RowsAside>
   </div>

@@ -8,7 +8,7 @@ import { allowedOffers, cellOffers, type CellOffers } from '#view/stage/rows/att
 import { attemptSentence, cellSentence, phasesOf } from '#view/stage/rows/attempts/words.ts';
 import type { RowsTable } from '#view/stage/rows/table.ts';
 import { controlAt } from './control-cells.ts';
-import { forPointer } from '../../lib/pointer.ts';
+import { clickWord } from '../../lib/pointer.ts';
 import type { RowsPosition } from './place.ts';
 
 export function attemptUnder({ unfolded }: RowsTable, at: number): Omit<RowsPosition, 'row'> | null {
@@ -63,7 +63,7 @@ export function attemptText(table: RowsTable, place: RowsPosition, slotName: str
   const { from, to, detail } = found.column;
   if (detail === 'hidden' && to - from > 1) {
     const [first, last] = [from, to - 1].map((index) => face.rank(attempts.at(index)!.rank).text);
-    return [`${to - from} ${pluralOf(face.words.rank)}, from ${first} to ${last}. ${forPointer('Click')} to see them.`];
+    return [`${to - from} ${pluralOf(face.words.rank)}, from ${first} to ${last}. ${clickWord()} to see them.`];
   }
   const whole = { ...wording, shown: (value: string) => `"${table.isLog ? readable(face, value) : value}"` };
   const voter = table.rows[place.row]?.node;

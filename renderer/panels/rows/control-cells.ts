@@ -4,7 +4,7 @@ import { columnAt } from '#view/stage/rows/draw-rows.ts';
 import { CONTROL_COLUMNS } from '#view/stage/rows/hand/log-controls.ts';
 import type { CellControl } from '#view/stage/rows/hand/offers.ts';
 import type { RowsTable } from '#view/stage/rows/table.ts';
-import { forPointer } from '../../lib/pointer.ts';
+import { pressWords } from '../../lib/pointer.ts';
 import type { RowsPosition } from './place.ts';
 
 export function controlUnder({ controls, end }: RowsTable, at: number): Omit<RowsPosition, 'row'> | null {
@@ -46,8 +46,5 @@ export function controlText({ controls }: RowsTable, { row, control }: RowsPosit
   if (own === undefined) return null;
   if (control === 'vote') return [own.answer?.sentence ?? 'No server leads or stands for election.'];
   const selects = own[control!].selects !== undefined;
-  return [
-    `${own.name}: ${own.status[0]}.`,
-    ...(selects ? [`${forPointer('Click or Enter')}: ask and copy for ${own.name}.`] : []),
-  ];
+  return [`${own.name}: ${own.status[0]}.`, ...(selects ? [`${pressWords()}: ask and copy for ${own.name}.`] : [])];
 }

@@ -3,7 +3,7 @@ import { capital } from '#util/format.ts';
 /** The actions that a tap on a node shows beside it. Its other actions are under *Menu*. */
 const BESIDE_NODE = new Set(['Crash', 'Restart', 'Isolate']);
 
-/** Rewords an instruction for a finger, and leaves out its sentences that begin with "By keyboard". */
+/** Rewords the instruction in a lesson's file for a finger, by the rules in docs/reference/lessons.md. */
 export function touchText(text: string): string {
   return text
     .replace(/\s*By keyboard,.*?(\.(?=\s)|$)/gs, '')
@@ -13,7 +13,7 @@ export function touchText(text: string): string {
         `${inCaseOf(verb, 'tap')} ${target} ${BESIDE_NODE.has(item) ? '' : '“Menu”, then '}“${item}”`,
     )
     .replace(/\bright-click\b/gi, (verb) => inCaseOf(verb, 'touch and hold'))
-    .replace(/\bclick( or Enter)?\b/gi, (verb) => inCaseOf(verb, 'tap'))
+    .replace(/\bclick\b/gi, (verb) => inCaseOf(verb, 'tap'))
     .trim();
 }
 

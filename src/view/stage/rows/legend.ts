@@ -12,8 +12,8 @@ export const LEGEND_HEIGHT = 24;
 
 type Item = readonly [sign: string, meaning: string];
 
-/** Explains the signs of the rows, most important first. */
-export function rowsLegend(world: World): Item[] {
+/** Explains the signs of the rows, most important first. @param click the verb for the pointer in use */
+export function rowsLegend(world: World, click = 'Click'): Item[] {
   const { words, entries, isOpaque, outcome, phases } = faceIn(world);
   const isLog = hasLog(world);
   const unknown = `The server does not ${isOpaque ? 'report' : 'know'} that it is ${words.chosen}.`;
@@ -32,9 +32,9 @@ export function rowsLegend(world: World): Item[] {
           ['Arrow', `From a vote to the promise that reported it, and so forced the value of a later ${words.rank}.`],
           [
             '× and –',
-            `Beside dots and rings, a lost request and a refused one. Click the ${words.rank} to see it in words.`,
+            `Beside dots and rings, a lost request and a refused one. ${click} the ${words.rank} to see it in words.`,
           ],
-          ['+5', `Five folded ${pluralOf(words.rank)}. Click to see them.`],
+          ['+5', `Five folded ${pluralOf(words.rank)}. ${click} to see them.`],
         ];
   const byHand: Item[] = [
     ['Bar before a name', 'Ask and Copy act for this leader or candidate.'],
@@ -42,8 +42,8 @@ export function rowsLegend(world: World): Item[] {
       'Frame',
       `The shown step has written the entry. Red: overwritten or removed. Grey: now known to be ${words.chosen}.`,
     ],
-    ['Small arrow', 'The leader’s log differs here. Click to copy it.'],
-    ['Small tick', 'The leader does not know of this copy. Click to confirm it.'],
+    ['Small arrow', `The leader’s log differs here. ${click} to copy it.`],
+    ['Small tick', `The leader does not know of this copy. ${click} to confirm it.`],
   ];
   const items: (Item | false)[] = [
     ...(isLog ? [] : attempts),
@@ -72,8 +72,8 @@ export function rowsLegend(world: World): Item[] {
     ],
     isLog && !isOpaque && ['Repeat of 5', 'A client’s retry entered the log again. It has no effect.'],
     ['Dashed line', 'The rows above and below it are on different islands.'],
-    ['1…8', 'Folded columns. Click to see them.'],
-    isLog && phases !== undefined && ['A column', `Click it to see its ${pluralOf(words.rank)}.`],
+    ['1…8', `Folded columns. ${click} to see them.`],
+    isLog && phases !== undefined && ['A column', `${click} it to see its ${pluralOf(words.rank)}.`],
     ...(isLog ? attempts : []),
     entries !== undefined && ['Corner', entries.replacedMeaning],
     entries !== undefined && ['● Match index', 'The selected leader knows that this log matches its own up to here.'],
