@@ -137,7 +137,7 @@ function heard(log: AttemptLog, { place, message }: TrackedPacket<PhasePromise>,
   const hear = (before: Exchange): Partial<Exchange> =>
     before.heardAt !== null || (before.cursor !== 0 && before.cursor !== message.slot)
       ? {}
-      : { ...GRANTED, ...withPage(before, message, seq), cursor: message.next, heardAt: message.next ? null : seq };
+      : { cursor: message.next, heardAt: message.next ? null : seq, ...GRANTED, ...withPage(before, message, seq) };
   changeExchange(log, place, (before) => ({
     repliesFlying: before.repliesFlying - 1,
     ...(before.heardAt === null && { isLate: isGivenUp(log, place) }),
@@ -228,7 +228,7 @@ export function trackSavedAttempts(
   const { isShared } = phasesOf(world);
   const request = log.handling.get(node);
   const grant = (place: ExchangePlace, rest: Partial<Exchange> = {}): void =>
-    changeExchange(log, place, () => ({ ...GRANTED, isSaved: true, isForgotten: false, ...rest }));
+    changeExchange(log, place, () => ({ isSaved: true, isForgotten: false, ...GRANTED, ...rest }));
   for (const record of records) {
     if (record.value === null) continue;
     const slot = reader.slotOf(record);

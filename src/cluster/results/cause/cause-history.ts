@@ -23,7 +23,7 @@ export class CauseHistory {
       // What was unknown is explained in hindsight, and a cause that goes on has newer figures.
       const goesOn = last?.since === asker.since && [asker.cause.kind, 'unknown'].includes(last.cause.kind);
       const from = goesOn ? spans.pop()!.from : Math.max(asker.since, last?.to ?? 0);
-      spans.push({ ...asker, from, to: Infinity });
+      spans.push({ from, to: Infinity, ...asker });
       this.#spans.set(asker.node, spans);
     }
   }

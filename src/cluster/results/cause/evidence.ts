@@ -202,8 +202,8 @@ export class Evidence {
       isAgain &&
       [...this.bids.values()].some(({ slot, rank }) => slot === old.slot && compareRanks(rank, old.rank) > 0);
     this.bids.set(node, {
-      ...candidacy,
       at,
+      ...candidacy,
       isFirst: !isAgain,
       overtaken: isAgain ? old.overtaken + Number(isOvertaken) : 0,
     });

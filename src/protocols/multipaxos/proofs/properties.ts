@@ -100,10 +100,10 @@ export class LogStateChecker {
   #agreement(evidence: readonly LogEvidence[]): PropertyViolation | null {
     const ways = this.#chosen(evidence).map((vote) => {
       const voters = votersOf(evidence, this.#votes.bit(vote)).map((node) => `n${node}`);
-      return { ...vote, how: `is accepted by ${voters.join(', ')}` };
+      return { how: `is accepted by ${voters.join(', ')}`, ...vote };
     });
     for (const { node, chosen } of evidence)
-      for (const vote of chosen) ways.push({ ...vote, how: `is learned by n${node}` });
+      for (const vote of chosen) ways.push({ how: `is learned by n${node}`, ...vote });
     for (const [at, one] of ways.entries()) {
       const other = ways.find(({ slot, value }, index) => index > at && slot === one.slot && value !== one.value);
       if (other === undefined) continue;

@@ -43,8 +43,9 @@ export interface RaftFacts extends LogFacts<EntryId, RaftServerFacts, RaftKnownE
 
 export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number): RaftFacts {
   return {
-    ...createLogFacts(nodes, engine),
+    // A field comes before the spread, so that all runs share a hidden class (util/extended.ts).
     committedTerms: createBounded(),
+    ...createLogFacts(nodes, engine),
     leaders: createBounded(),
     votesSent: createBounded(),
   };
@@ -71,8 +72,8 @@ export function serverOf(facts: RaftFacts, node: NodeId): RaftServerFacts {
   const known = facts.servers.get(node);
   if (known !== undefined) return known;
   const fresh: RaftServerFacts = {
-    ...createServerFacts(),
     incarnation: 0,
+    ...createServerFacts(),
     diskId: 1,
     term: 0,
     vote: '',

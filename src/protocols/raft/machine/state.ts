@@ -102,8 +102,9 @@ export interface ServerState extends LogState<Entry> {
 /** Returns a server's initial state, before it has read its disk. */
 export function initServer(setup: NodeSetup<RaftConfig>): ServerState {
   return {
-    ...initLogState(setup),
+    // A field comes before the spread, so that all servers share a hidden class (util/extended.ts).
     config: setup.config,
+    ...initLogState(setup),
     diskId: setup.incarnation,
     term: 0,
     vote: null,

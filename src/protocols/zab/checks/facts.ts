@@ -40,7 +40,8 @@ export interface ZabFacts extends LogFacts<Zxid, ZabServerFacts, ZabKnownEntry> 
 }
 
 export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number): ZabFacts {
-  return { ...createLogFacts(nodes, engine), epochs: createBounded() };
+  // A field comes before the spread, so that all runs share a hidden class (util/extended.ts).
+  return { epochs: createBounded(), ...createLogFacts(nodes, engine) };
 }
 
 export function forkFacts(facts: ZabFacts): ZabFacts {
@@ -51,8 +52,8 @@ export function serverOf(facts: ZabFacts, node: NodeId): ZabServerFacts {
   const known = facts.servers.get(node);
   if (known !== undefined) return known;
   const fresh: ZabServerFacts = {
-    ...createServerFacts(),
     accepted: 0,
+    ...createServerFacts(),
     acceptedSeq: NO_EVENT,
     current: 0,
     currentSeq: NO_EVENT,

@@ -110,8 +110,9 @@ export const NO_CANDIDATE: Choice = { leader: 0, current: 0, last: ZERO_ZXID };
 export function initServer(setup: NodeSetup<ZabConfig>): ServerState {
   const { nodes: founders, incarnation, config } = setup;
   return {
-    ...initLogState(setup),
+    // A field comes before the spread, so that all servers share a hidden class (util/extended.ts).
     config,
+    ...initLogState(setup),
     disk: incarnation,
     configs: [{ index: 0, members: founders.map((founder) => ({ node: founder, diskId: 1 })) }],
     accepted: 0,
