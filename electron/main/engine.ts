@@ -6,7 +6,7 @@ import { SessionJournal } from '#session/files/session-journal.ts';
 import { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import type { Engine } from '#session/run/handles.ts';
 import { describeEvent } from '#session/run/describe.ts';
-import { spareThreads, spawnReplayer } from '#cluster/threads/spawn.ts';
+import { spawnReplayer } from '#cluster/threads/spawn.ts';
 import { checkRoom } from '#cluster/threads/storage/check-room.ts';
 import { workerPath } from '#util/system/worker-path.ts';
 import type { RunList } from '#session/jobs/run-list.ts';
@@ -38,7 +38,6 @@ export function realEngine(folder: string, { journals, seen, ...parts }: RealEng
         ...(!soon && { after: parts.settled }),
       }),
     startJournal: (options) => new SessionJournal({ folder: journals, ...options }),
-    keepSpares: (on) => (on ? spareThreads.keep() : void spareThreads.release()),
     checkRoom,
     discard: removeFolder,
   };

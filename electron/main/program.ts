@@ -5,7 +5,7 @@ import { copyToClipboard } from './clipboard.ts';
 import type { AppInfo, MainProblem } from '#session/contract/contract.ts';
 import { localPathOf } from '#session/files/file-address.ts';
 import { Refusal } from '#util/refusal.ts';
-import { spareThreads, yieldToWindow } from '#cluster/threads/spawn.ts';
+import { keepSpares, spareThreads, yieldToWindow } from '#cluster/threads/spawn.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import { launchName, recordLockOwner, removeLeftoverRuns } from './launch/data-folder.ts';
 import { confirmDiscard, confirmQuit, systemDialogs } from './dialogs.ts';
@@ -74,6 +74,7 @@ export function begin(start: MainStartOptions): MainHandlers {
   yieldToWindow();
   const options = readOptions(start.args);
   const startUp = new StartUp();
+  keepSpares(startUp.settled);
   let draft = '';
   const showProblem = (problem: MainProblem): void => service.showProblem(problem);
   const parts = createApp({

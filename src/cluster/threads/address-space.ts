@@ -16,15 +16,20 @@ const THREAD_MB = Number.parseInt(process.versions.node, 10) < 25 ? 140 : 400;
 /** Left for the heaps to grow into. */
 const SPARE_MB = 300;
 
-let limitMb: number | undefined;
+let knownLimitMb: number | undefined;
 /** The threads that have not reserved their memory yet. */
 const starting = new Set<Worker>();
 /** The address space in use once they have. */
 let expectedMb = 0;
 
+/** `Infinity` if there is no limit. */
+export function addressLimitMb(): number {
+  return (knownLimitMb ??= ownFigure('limits', /^Max address space +(\d+)/m, Infinity) / 2 ** 20);
+}
+
 /** @throws SystemFailure if the limit leaves no room for another thread */
 export function withinAddressSpace(options: WorkerOptions, start: (options: WorkerOptions) => Worker): Worker {
-  limitMb ??= ownFigure('limits', /^Max address space +(\d+)/m, Infinity) / 2 ** 20;
+  const limitMb = addressLimitMb();
   if (limitMb === Infinity) return start(options);
   const usedMb = ownFigure('status', /^VmSize:\s+(\d+)/m, 0) / 2 ** 10;
   const neededMb = Math.max(usedMb, starting.size > 0 ? expectedMb : 0) + THREAD_MB;

@@ -1,12 +1,14 @@
 /**
- * Spare threads that have loaded their code and wait for their data. Loading dominates the time to replace a run, as a
- * lesson does at every step back. Each spare is used once, so every node gets a fresh heap.
+ * Spare threads that have loaded their code and wait for their data. Loading dominates the time to replace a run, as
+ * *New run*, a fork and a lesson's step do. Each spare is used once, so every node gets a fresh heap.
  */
 import { parentPort, workerData, type Worker, type WorkerOptions } from 'node:worker_threads';
 import { SystemFailure } from '#util/system-failure.ts';
 
-/** Spares start this long after the last thread was taken, so that they do not delay its run, ms. */
+/** Spares start this long after a thread was last taken, came online or ended, so that they delay no run, ms. */
 const REFILL_MS = 400;
+/** Bounds their memory, which is 9 to 12 MB each. This covers a run of 11 nodes. */
+const SPARES_MAX = 13;
 
 type StartWorker = (options: WorkerOptions) => Worker;
 
@@ -19,10 +21,12 @@ interface Pool {
 export class SpareThreads {
   #pools: Map<string, Pool> | null = null;
   #timer: NodeJS.Timeout | undefined;
+  #after: Promise<void> = Promise.resolve();
 
-  /** From now on, keeps a spare for each running thread that `take` gives out. */
-  keep(): void {
+  /** From now on, keeps a spare for each running thread that `take` gives out. @param after no spare starts before it */
+  keep(after = Promise.resolve()): void {
     this.#pools ??= new Map();
+    this.#after = after;
   }
 
   async release(): Promise<void> {
@@ -46,14 +50,27 @@ export class SpareThreads {
     if (pool.idle.delete(worker) && data !== undefined) worker.postMessage(data, transferList);
     worker.ref();
     holdUntilExit(pool.busy, worker);
+    this.#refillSoon();
+    return worker.once('online', () => this.#refillSoon()).once('exit', () => this.#refillSoon());
+  }
+
+  #refillSoon(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#refill(), REFILL_MS).unref();
-    return worker;
+    this.#timer = setTimeout(() => void this.#after.then(() => this.#refill()), REFILL_MS).unref();
   }
 
   #refill(): void {
-    for (const { idle, busy, startSpare } of this.#pools!.values()) {
-      while (idle.size < busy.size) {
+    let room = SPARES_MAX;
+    // The kinds with few threads come first: the router and the replayer take longest to load.
+    const pools = [...(this.#pools?.values() ?? [])].sort((a, b) => a.busy.size - b.busy.size);
+    for (const { idle, busy, startSpare } of pools) {
+      const wanted = Math.min(busy.size, room);
+      room -= wanted;
+      for (const surplus of [...idle].slice(wanted)) {
+        idle.delete(surplus);
+        void surplus.terminate();
+      }
+      while (idle.size < wanted) {
         let spare: Worker;
         try {
           spare = startSpare();

@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
 import { SHARE_ENV, type Worker, type WorkerOptions } from 'node:worker_threads';
+import { addressLimitMb } from './address-space.ts';
 import { SpareThreads } from './spares.ts';
 import { startWatchedWorker, startWorker } from './start-worker.ts';
 
@@ -22,6 +23,12 @@ export function yieldToWindow(): void {
 }
 
 export const spareThreads = new SpareThreads();
+
+/** Holds threads ready for the next run, once `after` has resolved. */
+export function keepSpares(after: Promise<void>): void {
+  // Spares would take the room that a job or a larger cluster needs.
+  if (addressLimitMb() === Infinity) spareThreads.keep(after);
+}
 
 export function spawnThread(
   entry: string,

@@ -30,7 +30,6 @@ export function workerEngine(workers: Workers, journals: PageJournals, settled: 
           ...(!soon && { after: settled }),
         }),
       startJournal: ({ session }) => journals.start(session),
-      keepSpares: (on) => (workers.sparesWanted = on ? 2 : 1),
       discard: async () => {},
       report: (error) => reportError(error),
     },

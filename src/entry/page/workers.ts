@@ -7,6 +7,8 @@ import { silenceError } from '#util/system/computer-failures.ts';
 const PING_MS = 1000;
 /** Silence is counted in pings, since the clock also runs while a laptop sleeps. */
 const PINGS_MAX = 20;
+/** Workers that have loaded their code and wait: a router and a replayer. Loading dominates the time of a new run. */
+const SPARES = 2;
 /** Spares start this long after the last worker was taken, so that they do not delay its run, ms. */
 const REFILL_MS = 400;
 const SILENCE = `has not responded for ${(PINGS_MAX * PING_MS) / 1000} s`;
@@ -17,8 +19,6 @@ const SILENT_JOB: MainProblem = {
 };
 
 export class Workers {
-  /** The number of workers that have loaded their code and wait. Loading dominates the time of an undo or a fork. */
-  sparesWanted = 1;
   readonly #spares = new Set<Worker>();
   readonly #start: () => Worker;
   readonly #showProblem: (problem: MainProblem) => void;
@@ -43,7 +43,7 @@ export class Workers {
   }
 
   #startSpares(): void {
-    while (this.#spares.size < this.sparesWanted) {
+    while (this.#spares.size < SPARES) {
       const spare = this.#start();
       // The worker that is started in place of a failed spare reports the same error.
       spare.addEventListener('error', () => this.#spares.delete(spare) && spare.terminate());

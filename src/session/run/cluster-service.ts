@@ -243,10 +243,6 @@ export class ClusterService {
     this.#document?.forgetCommands();
   }
 
-  keepSpares(on: boolean): void {
-    this.#options.engine.keepSpares?.(on);
-  }
-
   async inspect(node: NodeId): Promise<NodeInspection> {
     const session = await this.#current();
     session.assertHasNode(node);

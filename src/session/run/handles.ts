@@ -113,8 +113,6 @@ export interface Engine {
   /** Resolves once the window has drawn the run. Deferrable work waits for this. */
   readonly settled: Promise<void>;
   readonly version: string;
-  /** Whether to hold threads ready, because the run will be replaced often. */
-  keepSpares?(on: boolean): void;
   /** @throws SystemFailure unless the folder can be written */
   checkRoom?(directory: string): Promise<void>;
   discard(directory: string): Promise<void>;

@@ -40,6 +40,8 @@ const POLL_MS = 10;
 const CHECKSUM_BYTES = 4;
 /** The entries kept for each bundle, so that a few versions of Synod or Node can share the folder. */
 const VERSIONS_MAX = 3;
+/** The texts before and after a module's source. */
+const WRAPPER = Module.wrap('\0').split('\0') as [string, string];
 
 type Loader = (module: NodeJS.Module, file: string) => void;
 
@@ -100,27 +102,46 @@ export async function flushCodeCache(): Promise<void> {
 
 /** @returns a script that yields the module's function; and what writes its entry, unless it came from one */
 export function compileCached(file: string, folder: string): { script: Script; save: (() => void) | null } {
-  const source = readFileSync(file);
-  // V8 itself compares only the length of the source, and may crash on damaged code.
-  const version = crc32(source, crc32(`${process.versions.v8} ${process.arch}`));
+  const [text, version] = withBytes(file, ...WRAPPER, (source) => {
+    if (source.toString('latin1', WRAPPER[0].length, WRAPPER[0].length + 2) === '#!')
+      source.write('//', WRAPPER[0].length);
+    // V8 itself compares only the length of the source, and may crash on damaged code.
+    const checksum = crc32(source, crc32(`${process.versions.v8} ${process.arch}`));
+    return [source.toString(isAscii(source) ? 'latin1' : 'utf8'), checksum] as const;
+  });
   const path = join(folder, `${basename(file)}.${version.toString(16)}`);
-  const text = source.toString(isAscii(source) ? 'latin1' : 'utf8').replace(/^#!/, '//');
-  const cachedData = read(path, version);
-  const script = new Script(Module.wrap(text), { filename: file, cachedData });
+  const script =
+    withCode(path, version, (cachedData) => new Script(text, { filename: file, cachedData })) ??
+    new Script(text, { filename: file });
   const save = (): void => {
     // Another thread of the same bundle may have been first.
-    if (cachedData !== undefined || read(path, version) === undefined) write(path, version, script);
+    if (script.cachedDataRejected || !withCode(path, version, () => true)) write(path, version, script);
   };
   return { script, save: script.cachedDataRejected === false ? null : save };
 }
 
-function read(path: string, version: number): Buffer | undefined {
+/** Returns `null` if there is no intact entry. */
+function withCode<T>(path: string, version: number, use: (code: Buffer) => T): T | null {
   try {
-    const entry = readFileSync(path);
-    const code = entry.subarray(CHECKSUM_BYTES);
-    return entry.readUInt32LE() === crc32(code, version) ? code : undefined;
+    return withBytes(path, '', '', (entry) => {
+      const code = entry.subarray(CHECKSUM_BYTES);
+      return entry.readUInt32LE() === crc32(code, version) ? use(code) : null;
+    });
   } catch {
-    return undefined;
+    return null;
+  }
+}
+
+/** Lends out a file's bytes between two ASCII texts. An idle thread collects no garbage, so each copy would cost it 1 MB. */
+function withBytes<T>(path: string, before: string, after: string, use: (bytes: Buffer) => T): T {
+  const read = readFileSync(path);
+  const bytes = before === '' ? read : Buffer.concat([Buffer.from(before), read, Buffer.from(after)]);
+  try {
+    return use(bytes);
+  } finally {
+    // Node 22 can free memory at once. Small buffers share theirs.
+    for (const { buffer, length } of new Set([read, bytes]))
+      if (length > Buffer.poolSize) (buffer as { transfer?(length: 0): void }).transfer?.(0);
   }
 }
 

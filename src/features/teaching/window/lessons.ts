@@ -79,7 +79,6 @@ export class Lessons {
       else if (action.type === 'rewind') await player.rewind();
       else await player.leave();
       this.#open.isNew = false;
-      if (player.view.phase === 'away') this.#service.keepSpares(false);
       // A lesson often ends on a cluster that is broken on purpose.
       if (action.type === 'free') await this.#startFreely(steps[0]!.before.run.header.protocol);
       if (action.type === 'close' || action.type === 'free') return (this.#open = null);
@@ -113,7 +112,6 @@ export class Lessons {
       async load(position, notes, keep) {
         // Otherwise each lesson step would be kept under Recent runs and push out the user's own runs.
         if (!keep) service.forgetCommands();
-        service.keepSpares(true);
         const extras = { notes, ...service.extrasOf(position.run.header) };
         // Loading a lesson step discards the user's own commands and branches. Stop using a file that may hold them, so
         // that a save cannot remove them from it.
