@@ -28,7 +28,7 @@ export const onlyCopy: RuleTable = {
     },
     {
       rule: 'Cancel discards nothing',
-      edit: ['asking = false; //', 'asking = false; mayDiscard = true; //'],
+      edit: ['if (mayDiscard) setImmediate', 'mayDiscard = true; setImmediate'],
       test: cancelled,
     },
     {
