@@ -73,6 +73,8 @@ export async function bundle(entry, file, { external = EXTERNAL, split = false, 
       entryFileNames: basename(file),
       chunkFileNames: `${basename(file, '.cjs')}-[name].cjs`,
       codeSplitting: split,
+      // A script from the code cache cannot call `import()`.
+      dynamicImportInCjs: false,
       // V8 checks each use of a module's `const` for whether it is initialised.
       topLevelVar: true,
       // Every thread reads its bundle, and keeps it in memory.

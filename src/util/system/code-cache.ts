@@ -28,6 +28,8 @@ interface CodeCache {
   readonly cells: Int32Array;
 }
 
+/** Other files may call `import()`, as the build tools do that `synod app` loads in a checkout. */
+const BUNDLE = /[\\/]out[\\/](cli|main)[\\/][^\\/]+$/;
 const KEY = 'synod-code-cache';
 /** V8 compiles a function at its first call, so an entry is written only after its bundle has run for this long. */
 const WRITE_AFTER_MS = 1000;
@@ -66,7 +68,7 @@ export function codeCache(): CodeCache | undefined {
   return getEnvironmentData(KEY) as CodeCache | undefined;
 }
 
-/** Makes `require` in this thread load `.cjs` files, which are Synod's bundles, through the cache. */
+/** Makes `require` in this thread load Synod's bundles through the cache. */
 export function useCodeCache(): void {
   const { folder, cells } = codeCache()!;
   const loaders = (Module as unknown as { _extensions: Record<string, Loader> })._extensions;
@@ -85,6 +87,7 @@ export function useCodeCache(): void {
   };
   if (isMainThread) process.once('exit', writeAll);
   loaders['.cjs'] = (module, file) => {
+    if (!BUNDLE.test(file)) return loaders['.js']!(module, file);
     const { script, save } = compileCached(file, folder);
     if (save !== null && unwritten.push(save) === 1) writeLater();
     script.runInThisContext().call(module.exports, module.exports, createRequire(file), module, file, dirname(file));

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -27,4 +27,24 @@ test('a command and its threads print the same with a missing, full, damaged or 
   rmSync(folder, { recursive: true });
   writeFileSync(folder, '');
   expect(run()).toEqual(first);
+});
+
+test('no bundle calls import(), which a script from the code cache cannot do', () => {
+  const files = ['cli', 'main'].flatMap((part) =>
+    readdirSync(join(outDir, part)).map((name) => join(outDir, part, name)),
+  );
+  const bundles = files.filter((file) => file.endsWith('.cjs'));
+  expect(bundles).not.toEqual([]);
+  expect(bundles.filter((file) => /(?<![.\w$])import\(/.test(readFileSync(file, 'utf8')))).toEqual([]);
+});
+
+test('a file that is no bundle can call import() after a command has turned the cache on', () => {
+  const parent = mkdtempSync(join(tmpdir(), 'synod-code-'));
+  onTestFinished(() => rmSync(parent, { recursive: true, force: true }));
+  const cli = JSON.stringify(join(outDir, 'cli', 'cli.cjs'));
+  writeFileSync(join(parent, 'tool.cjs'), "import('node:os').then(() => console.error('imported'));");
+  writeFileSync(join(parent, 'main.cjs'), `require(${cli}).finished.then(() => require('./tool.cjs'));`);
+  const env = { ...process.env, SYNOD_CACHE_DIR: parent, NODE_OPTIONS: '' };
+  const { stderr } = spawnSync(process.execPath, [join(parent, 'main.cjs'), 'help'], { env, encoding: 'utf8' });
+  expect(stderr).toBe('imported\n');
 });
