@@ -68,6 +68,8 @@ export interface Action {
   readonly sharesKeys?: boolean;
   /** Whether the action appears in every node's context menu. */
   readonly perNode?: boolean;
+  /** Whether the title has the node's name, or takes it as its object. Otherwise *Find* puts the name first. */
+  readonly nodeInTitle?: 'named' | 'object';
   readonly tone?: 'danger';
   /** Marks a Node or Network action that does not change the run, and so stays available while the run is locked. */
   readonly looks?: boolean;

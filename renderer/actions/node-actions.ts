@@ -146,6 +146,7 @@ export const nodeActions: readonly Action[] = [
     id,
     group: 'Node',
     title,
+    ...(point === 'now' && { nodeInTitle: 'object' }),
     meaning,
     icon: Skull,
     moves: ['crash'],
@@ -173,6 +174,7 @@ export const nodeActions: readonly Action[] = [
     id: 'restart',
     group: 'Node',
     title: 'Restart',
+    nodeInTitle: 'object',
     meaning: hostHas('threads')
       ? 'Starts a new thread or process with what is on disk.'
       : 'Starts the node again with what is on its simulated disk.',
@@ -200,6 +202,7 @@ export const nodeActions: readonly Action[] = [
     id: 'isolate',
     group: 'Network',
     title: 'Isolate',
+    nodeInTitle: 'object',
     meaning: 'Moves this node to an island of its own: a partition that cuts all its links.',
     icon: Unlink,
     moves: ['partition'],

@@ -58,11 +58,12 @@ export function paletteEntries({ actions, run, ui, added, files, kinds, select }
     ...actions.forNode(node).map(({ action, title, blocked, perform }) => ({
       id: `${action.id} ${node}`,
       about: action.meaning,
-      title: title.includes(nameOf(node))
-        ? title
-        : title.includes(' ')
-          ? `${nameOf(node)}: ${title}`
-          : `${title} ${nameOf(node)}`,
+      title:
+        action.nodeInTitle === 'named'
+          ? title
+          : action.nodeInTitle === 'object'
+            ? `${title} ${nameOf(node)}`
+            : `${nameOf(node)}: ${title}`,
       kind: 'Node',
       blocked,
       perform,

@@ -81,8 +81,9 @@ export const useUi = defineStore('ui', () => {
   }
 
   function problem({ warning = false, hint, aboutRun, resolved, ...texts }: MainProblem): void {
-    if (resolved === true) toasts.value = toasts.value.filter((shown) => shown.title !== texts.title);
-    else toast({ tone: hint ? 'hint' : warning ? 'warning' : 'problem', ...texts, ...(aboutRun && { aboutRun }) });
+    if (resolved !== true)
+      toast({ tone: hint ? 'hint' : warning ? 'warning' : 'problem', ...texts, ...(aboutRun && { aboutRun }) });
+    else if (texts.topic !== undefined) dismissTopic(texts.topic);
   }
 
   function dismiss(id: number): void {

@@ -27,22 +27,22 @@ import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './un
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#cluster/network/regions.ts';
 import { STOP_STANDS_ALONE } from '#cluster/execute/stop.ts';
 import { FieldError } from '#util/field-error.ts';
-import { shownNames } from '#util/names.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from '#util/format.ts';
 
-const ANY_SERVER = `a node from n1 to n${NODES_MAX}, such as "n1" or 1`;
-
-/** Makes an error about a node offer the file's names, which the schemas cannot know. */
-export function namingServers(message: string): string {
-  const names = shownNames();
-  return names.length === 0 ? message : message.replace(ANY_SERVER, () => `a node (${names.join(', ')})`);
+/** Describes a field that takes a server. An error puts the file's names between `before` and `after`. */
+function takingServer(before: string, after: string) {
+  return {
+    description: `${before}a node from n1 to n${NODES_MAX}, such as "n1" or 1${after}`,
+    aroundServer: [before, after],
+  };
 }
+const OTHER_ACTORS = `, a client from c1 to c${CLIENTS_MAX}, leader or follower`;
 
 export const nodeSchema = z
   .union([z.int().min(1).max(ACTORS_MAX), z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8])$/)])
   .transform((given) => (typeof given === 'string' ? actorNamed(given)! : given))
-  .meta({ description: `${ANY_SERVER}, or a client from c1 to c${CLIENTS_MAX}`, definition: 'node' });
+  .meta({ ...takingServer('', `, or a client from c1 to c${CLIENTS_MAX}`), definition: 'node' });
 
 const ROLES: Record<string, NodeId> = { leader: LEADER, 'the leader': LEADER, follower: FOLLOWER };
 
@@ -53,14 +53,14 @@ const actorSchema = z
     z.string().regex(/^(?:n(?:[1-9]|1[0-5])|c[1-8]|leader|the leader|follower)$/),
   ])
   .transform((given) => (typeof given !== 'string' ? given : (ROLES[given] ?? actorNamed(given)!)))
-  .meta({ description: `${ANY_SERVER}, a client from c1 to c${CLIENTS_MAX}, leader or follower`, definition: 'actor' });
+  .meta({ ...takingServer('', OTHER_ACTORS), definition: 'actor' });
 
 const nodesSchema = z.array(nodeSchema).max(ACTORS_MAX);
 const actorsSchema = z.array(actorSchema).max(ACTORS_MAX);
 
 const actorOrListSchema = z
   .union([actorSchema, actorsSchema.min(1)])
-  .describe(`a list of one or more nodes, or ${actorSchema.description}`);
+  .meta(takingServer('a list of one or more nodes, or ', OTHER_ACTORS));
 
 const presetNames = presets.map((preset) => preset.name) as [string, ...string[]];
 

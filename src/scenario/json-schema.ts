@@ -229,7 +229,7 @@ function quantity(units: string): string {
 }
 
 /** Replaces each part whose zod schema names a `definition` with a reference to that, and drops the descriptions. */
-function shared({ description: _, definition, ...rest }: JsonSchema): JsonSchema {
+function shared({ description: _, aroundServer: _words, definition, ...rest }: JsonSchema): JsonSchema {
   if (typeof definition === 'string') return reference(definition);
   return Object.fromEntries(Object.entries(rest).map(([keyword, value]) => [keyword, sharedIn(value)]));
 }

@@ -30,7 +30,6 @@ import { expandShorthands } from './expand.ts';
 import { idleFaultsIn, type IdleRemark } from './idle-faults.ts';
 import { commentsOfFile } from './trace/comments.ts';
 import { namesIn, pathInFile, withNodeIds } from './names.ts';
-import { namingServers } from './file-commands.ts';
 import { predictMissingEvidence } from './judge/foresight.ts';
 import { remarksOn } from './remarks.ts';
 import {
@@ -298,7 +297,7 @@ function validated(
       line: lineOf(document, place, key, lines),
       field: fieldText(place),
       message:
-        namingServers(problem.mismatch ? mismatchInFile(problem.mismatch, document, place, text) : problem.message) +
+        (problem.mismatch ? mismatchInFile(problem.mismatch, document, place, text) : problem.message) +
         commandHint(problem.path, document.getIn(place)) +
         commaHint(document.getIn(field.slice(0, -1), true), field.slice(-1), text),
     };

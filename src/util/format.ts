@@ -25,49 +25,14 @@ export function momentText(us: number, decimals = 1): string {
   return `${Math.floor(seconds / 60)}:${pad(seconds % 60, 2)}${fraction && `.${fraction}`}`;
 }
 
+/** A moment in a verdict of the window, to the millisecond if it has any. */
+export function verdictMomentText(us: number): string {
+  return momentText(us, us % 100_000 === 0 ? 1 : 3);
+}
+
 /** Labels a moment on an axis, with enough decimals to distinguish ticks that are `step` µs apart. */
 export function tickText(us: number, step: number): string {
   return momentText(us, Math.max(1, 6 - Math.floor(Math.log10(step))));
-}
-
-const UNITS_US: Record<string, number> = { µs: 1, ms: 1000, s: 1_000_000, min: 60_000_000 };
-const AMOUNT = /(\d+(?:\.\d+)?) (µs|ms|s|min)\b/g;
-/** Matches a quotation, or else a time after a word that makes it a moment. “Up to 2 s” is a duration. */
-const QUOTE_OR_MOMENT = new RegExp(
-  String.raw`“[^”]*”|"[^"]*"|(?<=\b(?:at|until|[Ff]rom|(?<!up )to|(?:happen|happened|true|times) by) )((?:\d+ min )?${AMOUNT.source})`,
-  'g',
-);
-
-/** Matches a quotation, or else a time that begins the text, ends a range, or follows a word that makes it a duration. */
-const QUOTE_OR_DURATION = new RegExp(
-  String.raw`“[^”]*”|"(?:[^"\\]|\\.)*"|(?<=^|s–|\b(?:for|takes|of|in|within|after|plus|only|about|up to) )${AMOUNT.source}`,
-  'g',
-);
-
-/**
- * Rewrites the durations of a sentence that JSON has released, for the window: `for 0.8 s` becomes `for 800 ms`. Word
- * any other duration with `timeText` or `latencyText`.
- */
-export function withDurations(text: string): string {
-  return text.replace(QUOTE_OR_DURATION, (whole, amount?: string, unit?: string) => {
-    if (unit === undefined || unit === 'min' || Number(amount) === 0) return whole;
-    return timeText(Math.round(Number(amount) * UNITS_US[unit]!));
-  });
-}
-
-/**
- * Rewrites the times of a verdict for the window: `at 12.5 s` becomes `at 0:12.5`. Verdicts are also printed and
- * saved as JSON, where their wording must stay.
- */
-export function withMoments(verdict: string): string {
-  const text = withDurations(verdict);
-  const usOf = (time: string): number =>
-    [...time.matchAll(AMOUNT)].reduce((us, [, amount, unit]) => us + Math.round(Number(amount) * UNITS_US[unit!]!), 0);
-  // All moments of a verdict have the same decimals.
-  const isFine = [...text.matchAll(QUOTE_OR_MOMENT)].some(([, time = '']) => usOf(time) % 100_000 !== 0);
-  return text.replace(QUOTE_OR_MOMENT, (whole, time?: string) =>
-    time === undefined ? whole : momentText(usOf(time), isFine ? 3 : 1),
-  );
 }
 
 /** A moment for the columns of the terminal, with fixed width: `00:12.345`. */

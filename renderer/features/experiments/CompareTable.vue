@@ -15,7 +15,6 @@ import { medianText, rangeText } from '#features/experiments/compare/spread.ts';
 import { singleRunNotes } from '#features/experiments/compare/summary.ts';
 import { unchosenSettings } from '#features/experiments/compare/fairness.ts';
 import type { RepeatedComparison } from '#features/experiments/window/compare-contract.ts';
-import { withMoments } from '#util/format.ts';
 import UiTip from '#renderer/components/UiTip.vue';
 import { MAIN_COLUMNS, tableCell } from './table.ts';
 import { useComparison } from './store.ts';
@@ -142,7 +141,7 @@ function direction({ id }: MeasureColumn): 'ascending' | 'descending' | 'none' {
       </tbody>
     </table>
     <p v-if="notes.length > 0" class="notes small-print" :class="{ live: repeated === null }">
-      {{ withMoments(notes.join(' ')) }}
+      {{ notes.join(' ') }}
     </p>
   </div>
 </template>

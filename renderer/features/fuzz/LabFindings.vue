@@ -4,7 +4,6 @@ import { ArrowRight, FilePen, FolderOpen, Save } from '@lucide/vue';
 import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
 import type { LabFinding } from '#features/fuzz/window/contract.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { withMoments } from '#util/format.ts';
 import { useLab, type LabJobState } from './lab.ts';
 import { counted, sizeText } from './lab-text.ts';
 
@@ -27,12 +26,12 @@ function name({ headline, seed }: LabFinding): string {
 
 /** Joins the lines of one kind. Tables and code need a fixed-width font. */
 function partsOf({ violation, kinds }: LabFinding) {
-  const [plain, timed] = [violation.text, withMoments(violation.text)].map((text) => text.split('\n'));
+  const lines = violation.text.split('\n');
   const parts: { readonly isFixed: boolean; text: string }[] = [];
   for (const [i, kind] of kinds.entries()) {
     if (kind === 'terminal') continue;
     const isFixed = kind === 'table' || kind === 'code';
-    const text = (isFixed ? plain : timed)![i]!;
+    const text = lines[i]!;
     if (parts.at(-1)?.isFixed === isFixed) parts.at(-1)!.text += `\n${text}`;
     else parts.push({ isFixed, text });
   }

@@ -1,7 +1,6 @@
 import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
 import { nextWait } from '#cluster/execute/challenge-rules.ts';
-import { withMoments } from '#util/format.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useBranches } from '#renderer/stores/branches.ts';
 import { useProgress } from './progress.ts';
@@ -12,12 +11,6 @@ import { useHandIn } from './use-hand-in.ts';
 const STATUS_THROTTLE_MS = 250;
 /** The longest time that one request may advance. */
 const ADVANCE_MAX_US = 60_000_000;
-
-const forWindow = (status: ChallengeStatus): ChallengeStatus => ({
-  ...status,
-  reason: withMoments(status.reason),
-  goal: status.goal.map((part) => ({ ...part, why: withMoments(part.why) })),
-});
 
 export function useChallenge() {
   const run = useRun();
@@ -58,7 +51,7 @@ export function useChallenge() {
     if (number !== run.session?.run) return;
     error.value = answer.ok ? '' : answer.error;
     const wasOpen = status.value?.outcome === 'unfinished';
-    status.value = answer.ok && answer.value !== null ? forWindow(answer.value) : null;
+    status.value = answer.ok ? answer.value : null;
     // Pause, or the deciding moment would scroll away while the player reads the verdict.
     if (wasOpen && status.value !== null && status.value.outcome !== 'unfinished' && run.playing)
       void run.setPlayback({ playing: false });

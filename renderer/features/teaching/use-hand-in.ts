@@ -7,6 +7,7 @@ import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 
 const NOT_BEST = {
+  topic: 'not-best',
   title: 'This is not your best solution',
   detail: 'The file holds the open attempt. To hand in your best, choose “Save best…” on the challenge’s card.',
   warning: true,

@@ -3,7 +3,6 @@ import { reactive, watch } from 'vue';
 import { sentence, type LogRow } from '#view/text/log.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { partitionPoint } from '#util/bisect.ts';
-import { withDurations } from '#util/format.ts';
 import { pastOf } from '../../run/past.ts';
 import type { RetainedList } from '../../run/retained-list.ts';
 import { useRun } from '../../stores/run.ts';
@@ -33,7 +32,7 @@ export function useEventSentences(events: () => readonly number[]): ReadonlyMap<
     const { event, nodes } = row;
     sentences.set(event.seq, {
       at: event.at,
-      text: withDurations(sentence(run.protocol, row)),
+      text: sentence(run.protocol, row),
       node: 'node' in event ? event.node : (nodes[0] ?? null),
     });
   }

@@ -4,7 +4,7 @@
  * keyboard and screen reader.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { packetText, shownSentence } from '#view/text/log.ts';
+import { packetText, plainSentence } from '#view/text/log.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { drawDiagram } from '#view/picture/diagram/draw.ts';
 import { timesIn } from '#view/picture/diagram/view.ts';
@@ -117,7 +117,7 @@ function textOf({ seq, flight }: DiagramTarget): string {
     return `${packetText(run.protocol, { packet, from, to, kind, body, sentAt, due: until, duplicateOf: null, goneAt: sentAt, gone: 0, held: false }, true)}, on its way`;
   }
   const row = rowOf(run.liveRows(), seq) ?? rowOf(run.rows, seq);
-  return row === undefined ? '' : `${places.ofEvent(row.event, 3)}: ${shownSentence(run.protocol, row)}`;
+  return row === undefined ? '' : `${places.ofEvent(row.event, 3)}: ${plainSentence(run.protocol, row)}`;
 }
 
 /** Highlights the target's causal cone and jumps to its moment. Picking it again clears the highlight. */

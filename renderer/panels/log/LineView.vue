@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One line of the log, which unfolds into its events. */
 import { computed } from 'vue';
-import { shownSentence, type LogRow } from '#view/text/log.ts';
+import { plainSentence, type LogRow } from '#view/text/log.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';
@@ -29,7 +29,7 @@ const places = usePlaces();
 const isStep = computed(() => props.kind !== 'act' && props.kind !== 'violation');
 const text = computed(() => (run.withholds && props.kind === 'violation' ? ANSWER_FIRST : props.words.text));
 const sentenceOf = (row: LogRow): string =>
-  (run.withholds && withheldSentence(row)) || shownSentence(run.protocol, row);
+  (run.withholds && withheldSentence(row)) || plainSentence(run.protocol, row);
 </script>
 
 <template>

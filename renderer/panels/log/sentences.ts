@@ -1,5 +1,5 @@
 /** Returns a function that formats a row's sentence, cached for as long as the row lives. */
-import { shownSentence, type LogRow } from '#view/text/log.ts';
+import { plainSentence, type LogRow } from '#view/text/log.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { namedParts } from '#view/model/named-parts.ts';
@@ -8,7 +8,7 @@ export function sentenceCache(protocol: () => AnyProtocol): (row: LogRow) => str
   const made = new WeakMap<LogRow, string>();
   return (row) => {
     let text = made.get(row);
-    if (text === undefined) made.set(row, (text = shownSentence(protocol(), row)));
+    if (text === undefined) made.set(row, (text = plainSentence(protocol(), row)));
     return text;
   };
 }

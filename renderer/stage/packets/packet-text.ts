@@ -4,7 +4,7 @@ import { say, type Statement } from '#protocols/kit/face/claim.ts';
 import { slotWord, type Face } from '#protocols/kit/face/face.ts';
 import { nameOf, packetLabel, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { Reader } from '#util/codec.ts';
-import { latencyText, withDurations } from '#util/format.ts';
+import { latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
 import { reportLabels } from './report-label.ts';
 import type { Hidden } from '#scenario/step-show.ts';
@@ -22,7 +22,7 @@ export function arrivalText({ waits }: PacketWorld, left: number): string {
 }
 
 export function packetText(protocol: AnyProtocol, { kind, body }: PacketWorld): string {
-  return withDurations(protocol.describe(protocol.decode(kind, new Reader(body))));
+  return protocol.describe(protocol.decode(kind, new Reader(body)));
 }
 
 const TYPE_MAX = 22;

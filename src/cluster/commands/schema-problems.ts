@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { mismatchText, type Mismatch } from '#util/field-error.ts';
 import { validNamesText } from '#util/listed.ts';
+import { shownNames } from '#util/names.ts';
 
 interface SchemaProblem {
   readonly path: readonly PropertyKey[];
@@ -15,6 +16,8 @@ interface SchemaProblem {
 interface JsonSchemaNode {
   readonly type?: string;
   readonly description?: string;
+  /** The words of `description` before and after those for a server. */
+  readonly aroundServer?: readonly [string, string];
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
   readonly minimum?: number;
@@ -147,6 +150,8 @@ function memberOf(shape: JsonSchemaNode, key: PropertyKey): JsonSchemaNode | nul
 }
 
 function expectation(shape: JsonSchemaNode): string {
+  const names = shownNames();
+  if (shape.aroundServer && names.length > 0) return shape.aroundServer.join(`a node (${names.join(', ')})`);
   if (shape.description !== undefined) return shape.description;
   if (shape.const !== undefined) return shown(shape.const);
   if (shape.enum !== undefined) return `one of ${shape.enum.map(String).join(', ')}`;

@@ -98,8 +98,7 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
     case 'mend':
       return `${usesReleasedWording() ? 'restored' : 'healed'}: ${linkList(event.links)}`;
     case 'fault':
-      // JSON has released this sentence with its durations in seconds.
-      return `${nameOf(event.node)} ${faultClause(event, (us) => `${us / 1_000_000} s`)}`;
+      return `${nameOf(event.node)} ${faultClause(event, usesReleasedWording() ? releasedSeconds : timeText)}`;
     case 'hold':
       return event.on ? 'every packet is held until it is delivered by hand' : 'packets are no longer held';
     case 'byHand':
@@ -114,6 +113,9 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
       return 'the network no longer uses TCP';
   }
 }
+
+/** JSON has released the durations of faults in seconds. */
+export const releasedSeconds = (us: number): string => `${us / 1_000_000} s`;
 
 /** What follows the name of a node with a fault: `has a full disk`. */
 export function faultClause({ fault, settings }: EventOf<'fault'>, time = timeText): string {
@@ -160,11 +162,9 @@ export function faultLabel(event: EventOf<'crash' | 'start' | 'partition' | 'cut
 }
 
 /** The state that a fault begins, for a span of time: `n2 is down`. */
-export function faultState(event: EventOf<'crash' | 'partition' | 'fault'>): string {
+export function faultState(event: EventOf<'crash' | 'partition'>): string {
   if (event.type === 'crash') return `${nameOf(event.node)} is down`;
-  return event.type === 'fault'
-    ? faultSentence(event)
-    : event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
+  return event.groups.map((group) => group.map(nameOf).join(' ')).join(' | ');
 }
 
 export function bridgeText({ shared }: Bridge): string {

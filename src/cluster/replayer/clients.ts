@@ -10,7 +10,7 @@ import { historyBefore, HistoryRecorder } from '../checks/linearizability/histor
 import type { Linearization } from '../checks/linearizability/linearization.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunPlace } from '../setup/run.ts';
-import { momentText, withDurations } from '#util/format.ts';
+import { momentText, timeText } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */
 const FAULTS_MAX = 10_000;
@@ -59,8 +59,14 @@ export class ClientHistoryChecker {
     const now = historyBefore(this.#recorder.history(), head.seq);
     const history = historyBefore(now, seq);
     const changed = since === null ? [] : this.#recorder.since(since).filter(({ call }) => call.invoked < head.seq);
-    const spans = since === null ? [] : faultsOf(this.#faults.filter((event) => event.seq < head.seq));
-    const faults = spans.map((span) => ({ ...span, text: withDurations(span.text) }));
+    const faults =
+      since === null
+        ? []
+        : faultsOf(
+            this.#faults.filter((event) => event.seq < head.seq),
+            undefined,
+            timeText,
+          );
     const full = this.#recorder.full;
     const verdict = this.#known(seq) ?? (yield* this.#search(history, seq, states));
     const calls = changed.map(({ index }) => ({ index, call: now.calls[index]! }));

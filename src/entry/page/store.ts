@@ -5,6 +5,7 @@ import type { StoreBackup, StoreChange } from './backup.ts';
 const NOT_KEPT = 'This browser does not keep your work';
 const ADVICE = 'Everything works while the page is open. Save your run before you reload or close it.';
 const NO_BACKUP: MainProblem = {
+  topic: 'no-backup',
   title: 'A crash of this browser can lose your last moves',
   detail: 'It does not let this page write them to disk at once. Save your run from time to time.',
   warning: true,
@@ -95,7 +96,13 @@ export class PageStore {
     if (changes.length > 0) void this.#backUp(changes);
     if (this.#isFailing === (cause !== '')) return;
     this.#isFailing = cause !== '';
-    this.#showProblem({ title: NOT_KEPT, detail: `${cause} ${ADVICE}`, warning: true, resolved: !this.#isFailing });
+    this.#showProblem({
+      topic: 'not-kept',
+      title: NOT_KEPT,
+      detail: `${cause} ${ADVICE}`,
+      warning: true,
+      resolved: !this.#isFailing,
+    });
   }
 
   async #backUp(changes: readonly Change[]): Promise<void> {

@@ -13,6 +13,7 @@ const SPARES = 2;
 const REFILL_MS = 400;
 const SILENCE = `has not responded for ${(PINGS_MAX * PING_MS) / 1000} s`;
 const SILENT_JOB: MainProblem = {
+  topic: 'silent-job',
   title: `A job ${SILENCE}`,
   detail: 'It may be busy with one long run. If it makes no progress, cancel it.',
   warning: true,

@@ -5,6 +5,8 @@ export interface GlossaryEntry {
   readonly meaning: string;
   /** Its other forms in sentences, such as a verb's. Plurals with an s need not be listed. @default none */
   readonly forms?: readonly string[];
+  /** Those of `forms` that instructions use in their everyday meaning. They are not marked in a sentence. */
+  readonly everydayForms?: readonly string[];
   /** Its names in textbooks. They find the entry, but are not looked up in sentences. @default none */
   readonly also?: readonly string[];
   /** Set if the word has an everyday meaning too, so that it is not looked up in sentences. */

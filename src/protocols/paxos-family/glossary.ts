@@ -26,6 +26,7 @@ export const paxosFamilyGlossary: Glossary = {
       meaning:
         'A value is chosen once a quorum has accepted it in the same ballot, even if no node knows that yet. It can never change.',
       forms: ['choose', 'chose'],
+      everydayForms: ['choose'],
       also: ['decided'],
     },
     {

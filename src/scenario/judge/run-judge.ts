@@ -39,10 +39,20 @@ export class RunJudge {
   readonly #expectedDamage: ExpectedDamage;
 
   /** @param callsMax the longest history that is checked unasked */
-  constructor(header: RunHeader, expected: Expected | null, callsMax = SUMMARY_CALLS_MAX) {
+  constructor(
+    header: RunHeader,
+    expected: Expected | null,
+    callsMax = SUMMARY_CALLS_MAX,
+    moment?: (us: number) => string,
+  ) {
     const list = (this.#list = expected?.list ?? []);
     this.#expectedDamage = new ExpectedDamage(list);
-    this.expectations = new ExpectationJudge(expected ?? { list, until: Infinity, run: header }, protocolOf(header));
+    this.expectations = new ExpectationJudge(
+      expected ?? { list, until: Infinity, run: header },
+      protocolOf(header),
+      undefined,
+      moment,
+    );
     this.expectsViolation = list.some(({ subject }) => expectsViolation(subject));
     const isProgram = (this.#isProgram = programOf(header) !== null);
     this.#hasClients = header.clients > 0;

@@ -319,7 +319,7 @@ export interface MainProblem {
   readonly hint?: boolean | undefined;
   /** The problem concerns the current run, and is dismissed when another run is shown. @default false */
   readonly aboutRun?: boolean | undefined;
-  /** Whether the earlier problem with this title has been resolved, so that its message closes. @default false */
+  /** Whether the earlier problem with this topic has been resolved, so that its message closes. @default false */
   readonly resolved?: boolean | undefined;
 }
 

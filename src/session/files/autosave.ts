@@ -42,9 +42,9 @@ export class Autosave {
       start({
         session: saved(),
         onProblem: (problem) => {
-          this.#problem = problem;
+          this.#problem = { ...problem, topic: 'autosave' };
           for (const resolve of this.#syncWaiters) this.#settle(resolve);
-          onProblem(problem);
+          onProblem(this.#problem);
         },
         onRecovered: () => this.#withdrawProblem(),
       });

@@ -11,7 +11,7 @@ export const COMPARISON_PREFIX = 'comparison-';
 /** The delay before saving progress alone, and before retrying a failed write. */
 const SOON_MS = 500;
 
-const PROBLEM_TITLE = 'The comparison cannot be saved automatically';
+const PROBLEM = { topic: 'comparison-journal', title: 'The comparison cannot be saved automatically' };
 
 export function isComparisonId(id: string): boolean {
   return id.startsWith(COMPARISON_PREFIX);
@@ -30,7 +30,12 @@ interface ComparisonJournalOptions {
   readonly slot: ComparisonSlot;
   snapshot(): Promise<Omit<ComparisonRecord, 'process' | 'closed'>>;
   /** Called once when saving begins to fail, and with `resolved` when it works again or the journal ends. */
-  onProblem(problem: { readonly title: string; readonly detail: string; readonly resolved?: true }): void;
+  onProblem(problem: {
+    readonly topic: string;
+    readonly title: string;
+    readonly detail: string;
+    readonly resolved?: true;
+  }): void;
 }
 
 export class ComparisonJournal {
@@ -90,13 +95,13 @@ export class ComparisonJournal {
   }
 
   #withdrawProblem(): void {
-    if (this.#failing) this.#options.onProblem({ title: PROBLEM_TITLE, detail: '', resolved: true });
+    if (this.#failing) this.#options.onProblem({ ...PROBLEM, detail: '', resolved: true });
   }
 
   #fail(error: unknown): void {
     if (!this.#failing && !this.#ended)
       this.#options.onProblem({
-        title: PROBLEM_TITLE,
+        ...PROBLEM,
         detail: this.#options.slot.explain(error),
       });
     this.#failing = true;

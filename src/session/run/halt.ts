@@ -85,6 +85,7 @@ export class Halt {
 
   #notice(failure: SystemFailure): MainProblem {
     return {
+      topic: `halt ${this.#subject}`,
       title: `${this.#subject} is paused by a problem with this computer`,
       detail: `${sentence(failure)} ${this.#assurance} ${this.#subject} continues from this moment as soon as it can.`,
     };

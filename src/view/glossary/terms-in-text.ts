@@ -19,16 +19,14 @@ export function termsIn(text: string, entries: readonly GlossaryEntry[], usersTe
   const byForm = new Map<string, GlossaryEntry>();
   for (const entry of entries.toReversed())
     for (const form of entry.isEveryday ? [] : [entry.term, ...(entry.forms ?? [])])
-      byForm.set(form.toLowerCase(), entry);
+      if (!entry.everydayForms?.includes(form)) byForm.set(form.toLowerCase(), entry);
   if (byForm.size === 0) return [];
   const forms = [...byForm.keys()].sort((a, b) => b.length - a.length).join('|');
   const pattern = new RegExp(String.raw`(?<![\p{L}\p{N}_-])(${forms})s?(?![\p{L}\p{N}_…=-])`, 'giu');
   const taken = usersTexts.join('\n').toLowerCase();
   return [...withoutUsersText(text).matchAll(pattern)].flatMap(({ 0: word, 1: form, index }) => {
     const entry = byForm.get(form!.toLowerCase());
-    // In an instruction, this verb comes before the label of a control, and has its everyday meaning.
-    const isInstruction = /^choose “/i.test(text.slice(index));
-    return entry === undefined || isInstruction || taken.includes(word.toLowerCase())
+    return entry === undefined || taken.includes(word.toLowerCase())
       ? []
       : { entry, from: index, to: index + word.length };
   });

@@ -5,7 +5,6 @@ import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { STEP_SLOT_DEFAULT } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { withDurations } from '#util/format.ts';
 import { briefMessageText, type MessageWords } from './step-text.ts';
 
 export interface InboxMessage {
@@ -68,7 +67,7 @@ function factsOf(words: MessageWords, world: World, packet: PacketWorld) {
   return {
     // In a log, many messages share a label. The words of the steps tell them apart.
     text: kitNamed(world.protocol).hand?.log === undefined ? label : textOfMessage(world, waiting),
-    content: withDurations(protocol.describe(waiting.message)),
+    content: protocol.describe(waiting.message),
     isOutdated: [...world.nodes.values()].some(
       ({ node, view }) => view !== null && !isClient(node) && (face.promised?.(view, slot).rank?.order ?? 0) > order,
     ),

@@ -1,5 +1,5 @@
 /** Finds the steps of a run that show something new, and says what their nodes did. */
-import { effectClause, shownSentence, type LogRow } from '../text/log.ts';
+import { effectClause, plainSentence, type LogRow } from '../text/log.ts';
 import { isEffect, isNews } from '#cluster/events/news.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
@@ -41,7 +41,7 @@ export function newsIn(rows: Iterable<LogRow>, hidden: ReadonlySet<number>): Ste
 export function nodeStepText(words: MessageWords, [first, ...effects]: StepRows): string {
   const { protocol } = words;
   const { event } = first;
-  if (!('node' in event)) return `${capital(shownSentence(protocol, first))}.`;
+  if (!('node' in event)) return `${capital(plainSentence(protocol, first))}.`;
   const cause = causeOf(words, event.node, first);
   const done = actionsOf(words, effects);
   if (done.length === 0) return event.type === 'deliver' ? `${cause}, and sent nothing.` : `${cause}.`;
@@ -54,7 +54,7 @@ function causeOf(words: MessageWords, node: NodeId, row: LogRow): string {
   if (event.type === 'request')
     return `${name} got a request (${oneLine(protocol.describeRequest(JSON.parse(event.body)))})`;
   if (event.type === 'timer' && event.name !== protocol.outputTimer) return `${name} timed out`;
-  if (event.type !== 'deliver' || packet === null) return shownSentence(protocol, row);
+  if (event.type !== 'deliver' || packet === null) return plainSentence(protocol, row);
   const message = briefMessageText(words, packet);
   return packet.from === packet.to
     ? `${name} got its own ${message}`

@@ -13,7 +13,7 @@ import { inRank, rankPhrase, readable, slotWord, type ShownRank } from '#protoco
 import { faceOf } from '#protocols/kits.ts';
 import type { LossCause, RunEvent } from '#cluster/events/events.ts';
 import type { PacketWorld, World } from '#cluster/world/world.ts';
-import { latencyText, withDurations } from '#util/format.ts';
+import { latencyText } from '#util/format.ts';
 import { whyImpossible } from '#cluster/by-hand/obstacles.ts';
 import { nodesIn, stepText } from '#cluster/step-syntax/step-text.ts';
 import { givenKitOf } from '#cluster/setup/given.ts';
@@ -332,10 +332,4 @@ export function packetText(protocol: AnyProtocol, packet: PacketWorld | null, re
 export function plainSentence(protocol: AnyProtocol, row: LogRow): string {
   const { event } = row;
   return event.type === 'violation' ? `a rule is broken: ${violationText(event.text)}` : sentence(protocol, row);
-}
-
-/** The plain sentence, with durations as the window writes them. A program's own text stays as it is. */
-export function shownSentence(protocol: AnyProtocol, row: LogRow): string {
-  const isOwnText = faceOf(protocol).isOpaque && (row.group !== 'faults' || row.event.type === 'crash');
-  return isOwnText ? plainSentence(protocol, row) : withDurations(plainSentence(protocol, row));
 }

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import App from '#renderer/App.vue';
 import { useWhy } from '#renderer/stores/why.ts';
-import { shownSentence } from '#view/text/log.ts';
+import { plainSentence } from '#view/text/log.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import type { ReportPart } from '#session/terminal/options/shared.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
@@ -99,7 +99,7 @@ it.each(STORIES)('the window tells %s in plain words', SLOW, async (name) => {
   }
   await settled();
   const { rows, protocol } = on.run;
-  for (let at = rows.start; at < rows.end; at++) texts.add(shownSentence(protocol, rows.at(at)!));
+  for (let at = rows.start; at < rows.end; at++) texts.add(plainSentence(protocol, rows.at(at)!));
   for (const { text } of on.timeline.marks()) texts.add(text);
   expect([...texts].filter((text) => jargonIn(text, header.protocol).length > 0)).toEqual([]);
   // Confirms that the sweep sees the telling.

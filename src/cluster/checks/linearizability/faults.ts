@@ -1,6 +1,6 @@
 import type { RunEvent } from '#cluster/events/events.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
-import { directionText, faultState } from '#cluster/events/fault-text.ts';
+import { directionText, faultClause, faultState, releasedSeconds } from '#cluster/events/fault-text.ts';
 import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
 
 export interface FaultSpan {
@@ -38,9 +38,14 @@ export function isFaultEvent(event: RunEvent): event is FaultEvent {
  * Returns the faults in start order.
  * @param events all fault events since the start of the run
  * @param namedMax more cut directions than this are only counted
+ * @param time formats a fault's duration
  */
-export function faultsOf(events: Iterable<FaultEvent>, namedMax = NAMED_MAX): readonly FaultSpan[] {
-  const spans = new Spans(namedMax);
+export function faultsOf(
+  events: Iterable<FaultEvent>,
+  namedMax = NAMED_MAX,
+  time = releasedSeconds,
+): readonly FaultSpan[] {
+  const spans = new Spans(namedMax, time);
   for (const event of events) spans.take(event);
   return spans.all;
 }
@@ -50,8 +55,10 @@ class Spans {
   readonly #open = new Map<string, number>();
   readonly #cut = new Set<string>();
   readonly #namedMax: number;
+  readonly #time: (us: number) => string;
 
-  constructor(namedMax: number) {
+  constructor(namedMax: number, time: (us: number) => string) {
+    this.#time = time;
     this.#namedMax = namedMax;
   }
 
@@ -96,7 +103,7 @@ class Spans {
     const node = nameOf(event.node);
     const name = `${event.fault} ${node}`;
     if (fault?.active(event.settings) !== true) return this.#end(name, event.at);
-    this.#begin(name, event, { kind: 'fault', node, text: faultState(event) });
+    this.#begin(name, event, { kind: 'fault', node, text: `${node} ${faultClause(event, this.#time)}` });
     const frozen = fault.freeze?.(event.settings);
     if (frozen !== undefined) this.#end(name, event.at + frozen);
   }

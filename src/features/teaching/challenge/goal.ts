@@ -25,6 +25,7 @@ export class GoalTracker {
   readonly #goals: readonly Goal[];
   readonly #expected: readonly Expectation[];
   readonly #until: number;
+  readonly #moment: ((us: number) => string) | undefined;
   readonly #judge: RunJudge;
   readonly #expectations: ExpectationJudge;
   readonly #overwrites: OverwriteDetector | null;
@@ -37,7 +38,8 @@ export class GoalTracker {
   #whyStuck: string | null = null;
 
   /** @throws ConditionError if a condition cannot be parsed. */
-  constructor(header: ChallengeHeader) {
+  constructor(header: ChallengeHeader, moment?: (us: number) => string) {
+    this.#moment = moment;
     this.#header = header;
     this.#until = header.challenge.until;
     this.#goals = meantGoals(header);
@@ -47,6 +49,7 @@ export class GoalTracker {
       header,
       { ...expectedOf(expected, this.#until, header), finalStep: Infinity },
       CALLS_MAX,
+      moment,
     );
     this.#expectations = this.#judge.expectations;
     this.#overwrites = expected.length < this.#goals.length ? new OverwriteDetector(readerOf(header.protocol)!) : null;
@@ -129,7 +132,7 @@ export class GoalTracker {
       if (state !== 'open' || !('subject' in goal)) return one;
       const { occurred, deadline } = cases[this.#expected.indexOf(goal)]!;
       const end = deadline === this.#until - 1 ? this.#until : deadline;
-      return { text, state, why: progressText(goal, occurred, end, isByHand) };
+      return { text, state, why: progressText(goal, occurred, end, isByHand, this.#moment) };
     });
   }
 
@@ -141,7 +144,7 @@ export class GoalTracker {
       const since = this.#until;
       if (this.#overwrites!.copies >= copies) return { text, state: 'met', why: 'it happened', since };
       if (this.#now < this.#until) return { text, state: 'open', why: '', since };
-      const end = this.#until === TRACE_UNTIL ? 'the last step' : timeText(this.#until);
+      const end = this.#until === TRACE_UNTIL ? 'the last step' : (this.#moment ?? timeText)(this.#until);
       return { text, state: 'broken', why: `it had not happened by ${end}`, since };
     });
   }
@@ -155,15 +158,24 @@ export class GoalTracker {
     const isNegative = subject.type === 'occurs' && subject.max === 0 && after === null;
     if (one.state !== 'broken' || !isNegative) return one;
     const { lastStep } = this.#expectations.progress()[this.#expected.indexOf(goal)]!;
-    return { ...one, why: `it held only until ${lastStep > 0 ? `step ${lastStep}` : latencyText(one.since)}` };
+    return {
+      ...one,
+      why: `it held only until ${lastStep > 0 ? `step ${lastStep}` : (this.#moment ?? latencyText)(one.since)}`,
+    };
   }
 }
 
 /** @param end when the expectation's time window closes, µs; `null` if it has not opened */
-function progressText({ subject }: Expectation, occurred: number, end: number | null, isByHand: boolean): string {
+function progressText(
+  { subject }: Expectation,
+  occurred: number,
+  end: number | null,
+  isByHand: boolean,
+  moment = timeText,
+): string {
   if (end === null) return 'the condition after “after” has not come true yet';
   if (subject.type !== 'occurs') return '';
-  const limit = end === TRACE_UNTIL ? 'end the attempt' : timeText(end);
+  const limit = end === TRACE_UNTIL ? 'end the attempt' : moment(end);
   if (occurred >= subject.min) return `true so far; ${isByHand ? 'let it run' : 'play on'} to ${limit}`;
   return occurred > 0 ? `${occurred} of ${subject.min} so far` : '';
 }

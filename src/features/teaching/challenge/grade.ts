@@ -27,9 +27,12 @@ export function rejected(outcome: GradeOutcome, reason: string): Grade {
 export class Grader {
   readonly #setup: ChallengeSetup;
   readonly #parked = new WeakMap<Run, { readonly grade: Grade; readonly work: number }>();
+  readonly #moment: ((us: number) => string) | undefined;
   #open: BranchGrader | null = null;
 
-  constructor(setup: ChallengeSetup) {
+  /** @param moment formats the moments in verdicts */
+  constructor(setup: ChallengeSetup, moment?: (us: number) => string) {
+    this.#moment = moment;
     this.#setup = setup;
   }
 
@@ -59,7 +62,7 @@ export class Grader {
     const challenge = headerInEngine(header, engine, stated) ?? header;
     const difference = setupDifference(challenge, open.run.header);
     if (difference !== null) return rejected('other-setup', difference);
-    const first = (this.#open ??= new BranchGrader(new Judge(challenge, this.#setup.workMax)));
+    const first = (this.#open ??= new BranchGrader(new Judge(challenge, this.#setup.workMax, this.#moment)));
     let best = yield* first.grade(open, marks);
     if (best.outcome === 'damaged') return best;
     let { work } = first.judge;
@@ -70,7 +73,7 @@ export class Grader {
       }
       let known = this.#parked.get(branch.run);
       if (known === undefined) {
-        const judge = new Judge(challenge, this.#setup.workMax);
+        const judge = new Judge(challenge, this.#setup.workMax, this.#moment);
         const grade = yield* new BranchGrader(judge).grade(branch);
         this.#parked.set(branch.run, (known = { grade, work: judge.work }));
       }

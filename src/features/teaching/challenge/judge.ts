@@ -28,6 +28,7 @@ export class Judge {
   readonly #cluster: InlineCluster;
   readonly #goal: GoalTracker;
   readonly #moves: MoveCount;
+  readonly #moment: (us: number) => string;
   #mark: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
   #slices = 0;
   /** Entries of the player's journal that have been read, and how many of them were executed. */
@@ -37,11 +38,15 @@ export class Judge {
   /** Set when the replay cannot continue. */
   #isStopped = false;
 
-  /** @throws ConditionError if the goal cannot be parsed. */
-  constructor(header: ChallengeHeader, workMax = WORK_MAX) {
+  /**
+   * @param moment formats the moments in verdicts
+   * @throws ConditionError if the goal cannot be parsed.
+   */
+  constructor(header: ChallengeHeader, workMax = WORK_MAX, moment?: (us: number) => string) {
+    this.#moment = moment ?? timeText;
     this.workMax = workMax;
     this.#header = header;
-    this.#goal = new GoalTracker(header);
+    this.#goal = new GoalTracker(header, moment);
     this.#moves = new MoveCount();
     this.#cluster = new InlineCluster(header);
   }
@@ -211,6 +216,6 @@ export class Judge {
   }
 
   get #time(): string {
-    return timeText(Math.round(this.#cluster.now / 1000) * 1000);
+    return this.#moment(Math.round(this.#cluster.now / 1000) * 1000);
   }
 }

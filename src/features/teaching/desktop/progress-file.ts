@@ -79,12 +79,12 @@ export class ProgressFile {
     try {
       await withFolderLock(folder, () => this.#mergeIntoFile(change), LOCK_STALE_MS);
       if (this.#unsaved === change) this.#unsaved = null;
-      if (this.#isFailing) showProblem({ title: NOT_SAVED, detail: '', resolved: true });
+      if (this.#isFailing) showProblem({ topic: 'progress-file', title: NOT_SAVED, detail: '', resolved: true });
       this.#isFailing = false;
     } catch (error) {
       const { reason } = error instanceof WriteError ? error : systemFault(error, 'write');
       const detail = `${this.#path} cannot be written: ${reason}. Synod keeps trying while it is open.`;
-      if (!this.#isFailing) showProblem({ title: NOT_SAVED, detail });
+      if (!this.#isFailing) showProblem({ topic: 'progress-file', title: NOT_SAVED, detail });
       this.#isFailing = true;
       this.#retry = setTimeout(() => void this.flush(), RETRY_MS).unref();
     }

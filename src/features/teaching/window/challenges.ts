@@ -1,5 +1,6 @@
 /** Grades the open run for the challenge card. Each request replays only what has happened since the last. */
 import { finishInTurns } from '#util/system/turn.ts';
+import { verdictMomentText } from '#util/format.ts';
 import { Grader, SLICES_PER_TURN } from '../challenge/grade.ts';
 import { challengePlayed, type PlayedChallenge } from '../challenge/library.ts';
 import { isChallenge, type ChallengeHeader } from '../challenge/setup.ts';
@@ -42,7 +43,7 @@ export class Challenges {
     if (!isChallenge(header)) return null;
     if (this.#attempt === null || !sameJson(this.#attempt.header, header)) {
       const played = challengePlayed(header);
-      this.#attempt = { ...played, header, grader: new Grader(played.setup) };
+      this.#attempt = { ...played, header, grader: new Grader(played.setup, verdictMomentText) };
     }
     const { grader, setup, id, proof, added } = this.#attempt;
     if (this.#run !== number) grader.rewind();

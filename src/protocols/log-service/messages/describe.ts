@@ -1,4 +1,5 @@
 import { nameOf } from '#protocols/kit/protocol.ts';
+import { timeText } from '#util/format.ts';
 import { usesReleasedWording } from '#util/released-wording.ts';
 import type { ClientMessage } from './client-messages.ts';
 import { describeMember } from '../command.ts';
@@ -24,4 +25,10 @@ export function describeServiceMessage(message: ClientMessage | MemberMessage): 
     case 'answer':
       return `${message.ok ? 'done' : 'refused'}: ${message.text}`;
   }
+}
+
+/** Ends the description of a leader's message. @param lease µs; 0 if it asks for none */
+export function leaseRequestText(lease: number): string {
+  if (lease === 0) return '';
+  return `; asks for a lease of ${usesReleasedWording() ? `${lease / 1000} ms` : timeText(lease)}`;
 }

@@ -1,4 +1,5 @@
 /** Describes messages and requests for the event log. */
+import { leaseRequestText } from '#protocols/log-service/messages/describe.ts';
 import { formatBallot } from '../../paxos-family/ballot.ts';
 import { describeServiceMessage } from '#protocols/log-service/messages/describe.ts';
 import { describeLogRequest } from '#protocols/log-service/log-request.ts';
@@ -25,7 +26,7 @@ export function describe(message: MultiPaxosMessage): string {
     case 'decide':
       return `all up to slot ${message.upTo} is chosen, says ${formatBallot(message.ballot)}`;
     case 'heartbeat': {
-      const lease = message.lease > 0 ? `; asks for a lease of ${message.lease / 1000} ms` : '';
+      const lease = leaseRequestText(message.lease);
       return `${formatBallot(message.ballot)} leads, round ${message.round}; chosen up to ${message.upTo}${lease}`;
     }
     case 'alive':

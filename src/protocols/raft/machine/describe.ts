@@ -1,4 +1,5 @@
 /** Describes messages and requests in words, for the event log and tooltips. */
+import { leaseRequestText } from '#protocols/log-service/messages/describe.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { describeServiceMessage } from '#protocols/log-service/messages/describe.ts';
 import { describeLogRequest } from '#protocols/log-service/log-request.ts';
@@ -42,7 +43,7 @@ export function describe(message: RaftMessage): string {
     case 'mismatch':
       return `has another entry ${message.prevIndex}, or none; go back to entry ${message.hint}`;
     case 'heartbeat': {
-      const lease = message.lease > 0 ? `; asks for a lease of ${message.lease / 1000} ms` : '';
+      const lease = leaseRequestText(message.lease);
       return `leads in term ${message.term}, round ${message.round}; committed up to ${message.commit}${lease}`;
     }
     case 'alive':

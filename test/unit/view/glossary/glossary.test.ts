@@ -79,7 +79,7 @@ it('a lesson that has not introduced ballots hears of none', () => {
 it.each([
   ['n2 promised ballot 1.1. Quorums overlap.', [], ['promised', 'ballot', 'Quorums']],
   ['Phase 1 of single-decree Paxos, not phase 12', [], ['Phase 1', 'single-decree Paxos']],
-  ['Choose “Crash”, and n1 cannot choose red', [], ['choose']],
+  ['Choose “Crash”, and see what they chose', [], ['chose']],
   ['This step of the run is a story', [], []],
   ['n1 accepted "my ballot"', [], ['accepted']],
   ['put quorum = ballot is chosen', [], ['chosen']],

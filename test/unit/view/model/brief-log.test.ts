@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createWorld } from '#cluster/world/world.ts';
 import { withNames } from '#util/names.ts';
 import { subjectsText } from '#view/model/node-log/brief-line.ts';
-import { logRow, shownSentence } from '#view/text/log.ts';
+import { logRow, plainSentence } from '#view/text/log.ts';
 import { briefLinesOf } from '#test/support/brief-lines.ts';
 import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
 import { reportedJson } from '#test/support/reported.ts';
@@ -159,7 +159,7 @@ it('what a program prints is shown as it was written', () => {
   const told = [
     reportedJson(run.cluster, ['steps']).events.map(({ text }) => text),
     texts(run.cluster, 1),
-    run.eventsOf('note').map((event) => shownSentence(protocol, logRow(createWorld(header), event))),
+    run.eventsOf('note').map((event) => plainSentence(protocol, logRow(createWorld(header), event))),
   ];
   for (const lines of told) expect(lines.join('\n')).toContain(printed);
 });

@@ -12,7 +12,7 @@ import { ANSWER_FIRST, withheldSentence } from '#view/model/withheld.ts';
 import { captionOf } from '#view/stage/captions.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { voteCell } from '#view/stage/rows/hand/votes.ts';
-import { logRow, shownSentence } from '#view/text/log.ts';
+import { logRow, plainSentence } from '#view/text/log.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { Played } from '#test/support/trace.ts';
 import { replayed } from '#test/support/traced.ts';
@@ -120,7 +120,7 @@ describe('while a question is open', () => {
   it('a restart is told without the verdict on its disk', () => {
     const { world } = at(PAXOS, '3 s', crash(2), 'at: 2 s, type: restart, node: n2, disk: erased');
     const row = logRow(world, { type: 'start', node: 2, disk: 'erased', seq: 0, at: 0 });
-    expect(shownSentence(protocolNamed('paxos'), row)).toBe('n2 restarted with an erased disk: unsafe');
+    expect(plainSentence(protocolNamed('paxos'), row)).toBe('n2 restarted with an erased disk: unsafe');
     expect(withheldSentence(row)).toBe('n2 restarted with an erased disk');
     expect([false, true].map((withholds) => card(world, 2, withholds).diskText)).toEqual([
       'with an erased disk, unsafe',

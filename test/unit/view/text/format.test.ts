@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { latencyText, momentText, tickText, withMoments, withDurations } from '#util/format.ts';
+import { latencyText, momentText, tickText } from '#util/format.ts';
 
 const SECOND = 1_000_000;
 
@@ -22,22 +22,6 @@ it('a duration has a unit, and minutes from one minute on', () => {
     '190 s',
   ]);
 });
-
-it.each([
-  ['it had not happened by 190 s', 'it had not happened by 3:10.0'],
-  ['From 0.012 s to 3.000 s: n1 was down.', 'From 0:00.012 to 0:03.000: n1 was down.'],
-  ['it held only until 1 min 5 s', 'it held only until 1:05.0'],
-  ['“crash at 2 s” at 500 ms', '“crash at 2 s” at 0:00.5'],
-  ['latency of up to 2 s, delayed by 1 s, to 3 servers', 'latency of up to 2 s, delayed by 1 s, to 3 servers'],
-])('the window shows the verdict %j as %j', (verdict, shown) => expect(withMoments(verdict)).toBe(shown));
-
-it.each([
-  ['is frozen for 60 s', 'is frozen for 60 s'],
-  ['asks for a lease of 3000 ms', 'asks for a lease of 3 s'],
-  ['retries in 1234 ms', 'retries in 1.234 s'],
-  ['0.5 s–90.25 s', '500 ms–90.25 s'],
-  ['"wait for 90 s" and x = 90 s after 2 min 5 s', '"wait for 90 s" and x = 90 s after 2 min 5 s'],
-])('the window shows the durations of %j as %j', (text, shown) => expect(withDurations(text)).toBe(shown));
 
 describe('time axis labels', () => {
   it('time axis labels are as precise as the tick spacing needs', () => {
