@@ -31,14 +31,14 @@ export function launchedProtocol({ like, protocol }: LaunchChoices): string {
   return systemNamed(like)?.protocol ?? protocol ?? PROTOCOL_DEFAULT;
 }
 
-function rolesIn(choices: LaunchChoices): ReturnType<typeof readRolesOption> {
+function rolesIn(choices: LaunchChoices, flag?: (name: string) => string): ReturnType<typeof readRolesOption> {
   const { roles, nodes } = choices;
-  return roles == null ? { counts: null } : readRolesOption(roles, launchedProtocol(choices), nodes);
+  return roles == null ? { counts: null } : readRolesOption(roles, launchedProtocol(choices), nodes, flag);
 }
 
 /** Returns the error for a `--roles` that is wrong, or does not go with the other choices; otherwise `null`. */
-export function rolesProblem(choices: LaunchChoices): string | null {
-  return rolesIn(choices).problem ?? null;
+export function rolesProblem(choices: LaunchChoices, flag?: (name: string) => string): string | null {
+  return rolesIn(choices, flag).problem ?? null;
 }
 
 /**

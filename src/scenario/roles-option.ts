@@ -12,12 +12,18 @@ type Reading = { readonly counts: RoleCounts | null; readonly problem?: never } 
 /**
  * The counts are `null` if every node has all roles. A role that is left out keeps its usual number.
  * @param nodes the value of `--nodes`, if it was given
+ * @param flag writes the name of an option as the caller knows it
  */
-export function readRolesOption(text: string, protocol: string, nodes?: number | null): Reading {
+export function readRolesOption(
+  text: string,
+  protocol: string,
+  nodes?: number | null,
+  flag = (name: string) => `--${name}`,
+): Reading {
   const { separateRoles, machine } = kitNamed(protocol);
   if (separateRoles === undefined) {
-    const able = kits.filter((kit) => kit.separateRoles).map((kit) => `--protocol ${kit.machine.name}`);
-    return { problem: `--roles needs ${able.join(' or ')}: the roles of ${machine.title} cannot be chosen` };
+    const able = kits.filter((kit) => kit.separateRoles).map((kit) => `${flag('protocol')} ${kit.machine.name}`);
+    return { problem: `${flag('roles')} needs ${able.join(' or ')}: the roles of ${machine.title} cannot be chosen` };
   }
   const { usual } = separateRoles;
   const typed = text.trim().toLowerCase();
@@ -30,22 +36,24 @@ export function readRolesOption(text: string, protocol: string, nodes?: number |
       const example = roles.map((role) => `${pluralOf(role)}=${usual[role]}`).join(',');
       const hint = didYouMean(typed, ['all', 'separate']);
       return {
-        problem: `--roles must be all, separate or numbers such as ${example}, not ${JSON.stringify(text)}${hint}`,
+        problem: `${flag('roles')} must be all, separate or numbers such as ${example}, not ${JSON.stringify(text)}${hint}`,
       };
     }
     const role = roles.find((one) => one === word || pluralOf(one) === word);
     if (role === undefined)
-      return { problem: `--roles: ${JSON.stringify(word)} is not a role; there are ${roles.map(pluralOf).join(', ')}` };
-    if (role in given) return { problem: `--roles gives the number of ${pluralOf(role)} twice` };
+      return {
+        problem: `${flag('roles')}: ${JSON.stringify(word)} is not a role; there are ${roles.map(pluralOf).join(', ')}`,
+      };
+    if (role in given) return { problem: `${flag('roles')} gives the number of ${pluralOf(role)} twice` };
     given[role] = Number(count);
   }
   const counts = { ...usual, ...given };
   const problem = roleCountsProblem(counts);
   const stated = roles.map((role) => `${pluralOf(role)}=${counts[role]}`).join(',');
-  if (problem !== null) return { problem: `--roles ${stated}: ${problem}` };
+  if (problem !== null) return { problem: `${flag('roles')} ${stated}: ${problem}` };
   if (nodes != null && nodes !== nodeCountOf(counts))
     return {
-      problem: `--nodes ${nodes} does not go with --roles ${stated}, which makes ${nodeCountOf(counts)} nodes: leave out --nodes`,
+      problem: `${flag('nodes')} ${nodes} does not go with ${flag('roles')} ${stated}, which makes ${nodeCountOf(counts)} nodes: leave out ${flag('nodes')}`,
     };
   return { counts };
 }

@@ -4,6 +4,8 @@ export interface FailureText {
   readonly reason: string;
   /** A sentence that says what to do. */
   readonly remedy: string;
+  /** The whole message for a caller of the library, if `remedy` names a flag. */
+  readonly forLibrary?: string;
   /** Whether a folder on another disk would help. */
   readonly isDisk?: boolean;
   /** Whether a process was killed for lack of memory. A program that leaks would be killed at every attempt. */

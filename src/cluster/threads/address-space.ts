@@ -33,11 +33,14 @@ export function withinAddressSpace(options: WorkerOptions, start: (options: Work
   if (limitMb === Infinity) return start(options);
   const usedMb = ownFigure('status', /^VmSize:\s+(\d+)/m, 0) / 2 ** 10;
   const neededMb = Math.max(usedMb, starting.size > 0 ? expectedMb : 0) + THREAD_MB;
-  if (neededMb + SPARE_MB > limitMb)
+  if (neededMb + SPARE_MB > limitMb) {
+    const reason = `a new thread does not fit into the limit on address space, ${Math.round(limitMb)} MB`;
     throw new SystemFailure({
-      reason: `a new thread does not fit into the limit on address space, ${Math.round(limitMb)} MB`,
+      reason,
       remedy: 'Raise the limit (ulimit -v), or use fewer threads: --host inline for a run, --threads 1 for a job.',
+      forLibrary: `${reason}. Raise the limit (ulimit -v), or use fewer threads with host: 'inline'.`,
     });
+  }
   const worker = start({ ...options, resourceLimits: { ...options.resourceLimits, codeRangeSizeMb: CODE_MB } });
   expectedMb = neededMb;
   starting.add(worker);

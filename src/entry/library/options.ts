@@ -3,7 +3,6 @@ import { resolve } from 'node:path';
 import { inspect } from 'node:util';
 import { STDIO } from '#session/terminal/options/values.ts';
 import {
-  flagOf,
   isSwitchedOn,
   type CommandDeclaration,
   type CommandDefinition,
@@ -44,8 +43,8 @@ export function parseOptions<Request>(
 ): Request {
   const given = options.flatMap(([key, typed]): GivenOption[] => {
     const { value } = command.options[key]!;
-    if (value !== null) return [[key, value.parse(typed, flagOf(key))]];
-    return isSwitchedOn(typed, flagOf(key)) ? [[key, true]] : [];
+    if (value !== null) return [[key, value.parse(typed, key)]];
+    return isSwitchedOn(typed, key) ? [[key, true]] : [];
   });
   return command.request(given, operands);
 }

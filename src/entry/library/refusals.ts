@@ -4,7 +4,7 @@ import { problemsText, RunFileError } from '#cluster/run-file/error.ts';
 import { WriteError } from '#util/system/write-file.ts';
 import { ScenarioError } from '#scenario/parse.ts';
 import { Refusal } from '#util/refusal.ts';
-import { WrongFileKind } from '#session/terminal/files/file-kind.ts';
+import { SystemFailure } from '#util/system-failure.ts';
 import { SynodError } from './error.ts';
 import { computerFailure } from '#util/system/computer-failures.ts';
 
@@ -15,12 +15,14 @@ import { computerFailure } from '#util/system/computer-failures.ts';
 export function publicError(error: unknown, where: string): unknown {
   if (isFileError(error)) return new SynodError(error.message, error.problems);
   const failure = error instanceof WriteError && error.isSystem ? error : computerFailure(error);
-  if (failure !== null)
-    return new SynodError(`${where}: ${failure.message.replace('--host inline', "host: 'inline'")}`, undefined, true);
+  if (failure !== null) {
+    const own = failure instanceof SystemFailure ? failure.text.forLibrary : undefined;
+    return new SynodError(`${where}: ${own ?? failure.message}`, undefined, true);
+  }
   if (!(error instanceof Refusal || error instanceof WriteError)) return error;
-  // A message that suggests a command line keeps its flags.
-  const namesOptions = error instanceof UsageError && !(error instanceof WrongFileKind);
-  return new SynodError(`${where}: ${namesOptions ? withOptionNames(error.message) : error.message}`);
+  return new SynodError(
+    `${where}: ${error instanceof UsageError ? error.text(optionName, 'a scenario') : error.message}`,
+  );
 }
 
 /**
@@ -41,11 +43,7 @@ function isFileError(error: unknown) {
   return error instanceof ScenarioError || error instanceof RunFileError || error instanceof HistoryFileError;
 }
 
-/** Translates the syntax of the command line: `--first-name` into `firstName`, and the operand `FILE`. */
-function withOptionNames(message: string): string {
-  return message
-    .replace(/(?<= )FILE(?=:)/, 'a scenario')
-    .replace(/(?<=^| )--([a-z-]+)/g, (_, flag: string) =>
-      flag.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()),
-    );
+/** `first-name` is the option `firstName`. */
+function optionName(flag: string): string {
+  return flag.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase());
 }

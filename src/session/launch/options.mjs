@@ -132,31 +132,34 @@ export function valueProblem({ flag, range, pattern, expected }, text, count = n
   return `${flag} must be ${expected}, not ${text === undefined ? 'nothing' : JSON.stringify(text)}`;
 }
 
+/** @param {string} name */
+const dashed = (name) => `--${name}`;
+
 /**
  * The error for options that contradict --like or --program, or need --program; null if there are none.
  * @param {Values} values
  * @param {string | null} file may name a program itself
  */
-export function programConflict(values, file) {
-  if (values.like != null && values.protocol != null) return '--protocol does not go with --like, which sets it';
-  if (values.program != null && values.goLab != null) return '--go-lab does not go with --program: give one of them';
-  if ((values.program ?? values.goLab) == null) return values.firstName != null && file === null ? '--first-name needs --program' : null;
+export function programConflict(values, file, flag = dashed) {
+  if (values.like != null && values.protocol != null) return `${flag('protocol')} does not go with ${flag('like')}, which sets it`;
+  if (values.program != null && values.goLab != null) return `${flag('go-lab')} does not go with ${flag('program')}: give one of them`;
+  if ((values.program ?? values.goLab) == null) return values.firstName != null && file === null ? `${flag('first-name')} needs ${flag('program')}` : null;
   const isLab = values.goLab != null || String(values.program).startsWith('go-lab ');
   if (!isLab && file !== null && /\.(?:py|rb|[cm]?js|ts|go|sh|jar)$/i.test(file))
-    return `${file} is not a scenario. Put the whole command in quotes: --program "${values.program} ${file}"`;
+    return `${file} is not a scenario. Put the whole command in quotes: ${flag('program')} "${values.program} ${file}"`;
   const other = ['protocol', 'like', 'roles', 'mutant'].find((key) => values[key] != null);
-  return other === undefined ? null : `--${other} does not go with ${isLab ? '--go-lab' : '--program'}: your program is the protocol`;
+  return other === undefined ? null : `${flag(other)} does not go with ${flag(isLab ? 'go-lab' : 'program')}: your program is the protocol`;
 }
 
 /**
  * The error for options that a FILE sets itself; null if there are none.
  * @param {Values} values
  */
-export function fileConflict(values) {
+export function fileConflict(values, flag = dashed, file = 'FILE') {
   const key = ['protocol', 'like', 'nodes', 'roles', 'clients', 'mutant'].find((one) => values[one] != null);
   if (key === undefined) return null;
   const setting = key === 'nodes' ? 'how many nodes there are' : key === 'roles' ? 'who has which role, in config.roles' : 'what runs';
-  return `--${key} cannot be given together with FILE: the scenario says ${setting}`;
+  return `${flag(key)} cannot be given together with ${file}: the scenario says ${setting}`;
 }
 
 /**

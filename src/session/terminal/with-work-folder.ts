@@ -10,9 +10,9 @@ export const CLEAN_UP_MS = 5000;
 
 /**
  * Lends a temporary folder for the nodes' files.
- * @param otherWay continues the advice for a failure of its disk
+ * @param canRunInline whether the advice for a failure of its disk may offer a run without one
  */
-export async function withWorkFolder<T>(use: (folder: string) => Promise<T>, otherWay = ''): Promise<T> {
+export async function withWorkFolder<T>(use: (folder: string) => Promise<T>, canRunInline = false): Promise<T> {
   let folder: string | undefined;
   try {
     folder = await makeWorkFolder();
@@ -22,8 +22,10 @@ export async function withWorkFolder<T>(use: (folder: string) => Promise<T>, oth
     if (!(failure instanceof SystemFailure && failure.text.isDisk && failure.message.includes(folder ?? '')))
       throw failure;
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
-    const remedy = `${failure.text.remedy} Set ${variable} to choose another folder${otherWay}.`;
-    throw new SystemFailure({ ...failure.text, remedy });
+    const remedy = (inline: string): string =>
+      `${failure.text.remedy} Set ${variable} to choose another folder${canRunInline ? `, or use ${inline}, which needs no disk` : ''}.`;
+    const forLibrary = `${failure.text.reason}. ${remedy("host: 'inline'")}`;
+    throw new SystemFailure({ ...failure.text, remedy: remedy('--host inline'), forLibrary });
   } finally {
     // A locked temporary folder must not fail the run.
     if (folder !== undefined) await atMost(CLEAN_UP_MS, removeFolder(folder)).catch(() => {});

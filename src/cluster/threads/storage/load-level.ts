@@ -25,5 +25,6 @@ export function levelFailure(error: unknown, system = `${process.platform} ${pro
       ? 'On Windows on Arm, install the x64 build of Node, and then Synod again.'
       : 'If a virus scanner blocked it, allow it, and install Synod again.';
   const remedy = `For a command, add --host inline. For the window, use the live page (${LIVE_PAGE_COMMAND}). ${repair}`;
-  return new SystemFailure({ reason: `${what} (${why})`, remedy });
+  const reason = `${what} (${why})`;
+  return new SystemFailure({ reason, remedy, forLibrary: `${reason}. Add host: 'inline'. ${repair}` });
 }

@@ -27,9 +27,11 @@ export const faultOptions = {
 export function overTransport(target: ProgramTarget, transport: Transport | null): ProgramTarget {
   if (transport !== 'tcp') return target;
   if (goLabOf(target.command))
-    throw new UsageError('--transport tcp does not go with a Go lab: the course’s network loses and reorders calls');
+    throw new UsageError(
+      (flag) => `${flag('transport')} tcp does not go with a Go lab: the course’s network loses and reorders calls`,
+    );
   if (target.faults.includes('duplication'))
-    throw new UsageError('--with duplication has no effect over TCP, which discards duplicates');
+    throw new UsageError((flag) => `${flag('with')} duplication has no effect over TCP, which discards duplicates`);
   return { ...target, transport };
 }
 
@@ -37,9 +39,13 @@ export function overTransport(target: ProgramTarget, transport: Transport | null
 export function clientsOption(command: string, clients: number | null): Pick<ProgramTarget, 'clients'> {
   if (clients === null) return {};
   if (clients !== 0)
-    throw new UsageError(`--clients must be 0, not ${clients}. Leave it out to give each server of a store one client`);
+    throw new UsageError(
+      (flag) => `${flag('clients')} must be 0, not ${clients}. Leave it out to give each server of a store one client`,
+    );
   if (goLabOf(command))
-    throw new UsageError('--clients 0 does not go with a Go lab, which commits only what it is sent');
+    throw new UsageError(
+      (flag) => `${flag('clients')} 0 does not go with a Go lab, which commits only what it is sent`,
+    );
   return { clients };
 }
 
@@ -50,7 +56,9 @@ export function withTraits(
   spared: readonly ProgramFault[] = [],
 ): ProgramTarget {
   if (target.clients === 0 && mode === 'wall-clock')
-    throw new UsageError('--clients 0 needs a lock-step program; this one uses its own clock and files');
+    throw new UsageError(
+      (flag) => `${flag('clients')} 0 needs a lock-step program; this one uses its own clock and files`,
+    );
   if (instances === undefined) return target;
   const deciding = { ...target, instances };
   return { ...deciding, faults: faultsOf([...target.faults, ...defaultFaults(deciding)], spared) };
@@ -63,6 +71,6 @@ export function faultsOf(
   const wanted = [...usualFaults, ...(added ?? [])];
   const faults = programFaults.filter((fault) => wanted.includes(fault) && !spared?.includes(fault));
   if (faults.includes('lying-disk') && !faults.includes('crash'))
-    throw new UsageError('--with lying-disk has no effect without crashes');
+    throw new UsageError((flag) => `${flag('with')} lying-disk has no effect without crashes`);
   return faults;
 }

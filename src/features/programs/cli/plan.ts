@@ -42,11 +42,12 @@ export function programPlan(
     started(traits: ProgramTraits): { readonly scenario: ScenarioRun; readonly speed: ParsedRunOptions['speed'] } {
       if (traits.instances !== undefined && clients)
         throw new UsageError(
-          '--clients: a program that decides values has none, because its servers take the requests',
+          (flag) => `${flag('clients')}: a program that decides values has none, because its servers take the requests`,
         );
       const scenario = runOf(read, traits);
       const whyFixed = whyUnavailable(scenario.header, 'speed');
-      if (whyFixed !== null && (options.speed ?? 1) !== 1) throw new UsageError(`--speed: ${whyFixed}`);
+      if (whyFixed !== null && (options.speed ?? 1) !== 1)
+        throw new UsageError((flag) => `${flag('speed')}: ${whyFixed}`);
       return { scenario, speed: whyFixed === null ? options.speed : 1 };
     },
     unstarted: (): ScenarioRun =>

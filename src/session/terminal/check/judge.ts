@@ -43,7 +43,8 @@ export async function judgeHistory(
   const name = inputName(file);
   assertFileKind(['run', 'history'], file, text);
   const isRun = isRunFile(text);
-  if (!isRun && branch !== null) throw new UsageError(`--branch: ${file} is a history, and only runs have branches`);
+  if (!isRun && branch !== null)
+    throw new UsageError((flag) => `${flag('branch')}: ${file} is a history, and only runs have branches`);
   const seen = isRun
     ? await replayForHistory(selectBranch(openRunFile(text, name), branch), name, signal)
     : readHistory(text, name);
@@ -166,6 +167,8 @@ export async function saveHistorySvg(
     await save(path, historySvg(history, faults, verdict, tickText));
     return [];
   } catch (error) {
-    throw error instanceof WriteError && !error.isSystem ? new UsageError(`--svg: ${error.message}`) : error;
+    throw error instanceof WriteError && !error.isSystem
+      ? new UsageError((flag) => `${flag('svg')}: ${error.message}`)
+      : error;
   }
 }

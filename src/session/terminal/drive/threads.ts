@@ -124,5 +124,5 @@ export async function withThreadCluster<T>(
       await flushCodeCache();
       await atMost(CLEAN_UP_MS, cluster.close());
     }
-  }, ', or use --host inline, which needs no disk');
+  }, true);
 }

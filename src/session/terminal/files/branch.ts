@@ -22,7 +22,9 @@ export function selectBranch(file: OpenedRun, name: string | null): OpenedRun {
       .map((one) => JSON.stringify(one.name))
       .join(', ');
     const more = branches.length > 10 ? ` and ${branches.length - 10} more` : '';
-    throw new UsageError(`--branch: there is no branch ${JSON.stringify(name)}; there are ${names}${more}`);
+    throw new UsageError(
+      (flag) => `${flag('branch')}: there is no branch ${JSON.stringify(name)}; there are ${names}${more}`,
+    );
   }
   if (branch.id === front) return file;
   const { run, end, digest } = branch;

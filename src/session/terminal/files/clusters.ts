@@ -12,7 +12,7 @@ import { inputName, readInput } from './input.ts';
 export async function readRuns(file: string, cluster: string | null): Promise<{ title: string; text: string }[]> {
   const [text, name] = [await readInput(file, 'run'), inputName(file)];
   if (kindOf(text) !== 'comparison') {
-    if (cluster !== null) throw new UsageError(`--cluster: ${name} is not a saved comparison`);
+    if (cluster !== null) throw new UsageError((flag) => `${flag('cluster')}: ${name} is not a saved comparison`);
     return [{ title: '', text }];
   }
   const { clusters, notes } = parseComparisonFile(text, name);
@@ -24,14 +24,18 @@ export async function readRuns(file: string, cluster: string | null): Promise<{ 
   );
   const chosen = runs.find(({ title }) => title === match) ?? runs[Number(cluster) - 1];
   if (chosen === undefined)
-    throw new UsageError(`--cluster: there is no cluster ${JSON.stringify(cluster)}; ${name} has ${listed(runs)}`);
+    throw new UsageError(
+      (flag) => `${flag('cluster')}: there is no cluster ${JSON.stringify(cluster)}; ${name} has ${listed(runs)}`,
+    );
   return [chosen];
 }
 
 export async function readRun(file: string, cluster: string | null): Promise<string> {
   const runs = await readRuns(file, cluster);
   if (runs.length > 1)
-    throw new UsageError(`${inputName(file)} is a comparison of ${listed(runs)}: choose one with --cluster NAME`);
+    throw new UsageError(
+      (flag) => `${inputName(file)} is a comparison of ${listed(runs)}: choose one with ${flag('cluster')} NAME`,
+    );
   return runs[0]!.text;
 }
 

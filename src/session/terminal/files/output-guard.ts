@@ -31,30 +31,35 @@ export function guardOutputs(request: object, programFiles: readonly string[] = 
   const outputsIn = (field: string) =>
     stringsIn(request, field)
       .filter((path) => path !== STDIO)
-      .map((path) => ({ flag: `--${field}`, path }));
+      .map((path) => ({ field, path }));
   const files = ['svg', ...(outputs.folders?.out === undefined ? ['out'] : [])].flatMap(outputsIn);
   const folders = Object.entries({ ...outputs.folders, stderr: LOGS }).flatMap(([field, use]) =>
     outputsIn(field).map((output) => ({ ...output, ...use })),
   );
-  const replaced = folders.flatMap(({ flag, path, replaces }) =>
+  const replaced = folders.flatMap(({ field, path, replaces }) =>
     namesIn(path)
       .filter((name) => replaces?.test(name))
-      .map((name) => ({ flag, path: join(path, name) })),
+      .map((name) => ({ field, path: join(path, name) })),
   );
   const printedTo = outputs.isSilent ? null : fileIdentity(STDOUT);
-  for (const { flag, path } of [...files, ...replaced]) {
+  for (const { field, path } of [...files, ...replaced]) {
     const identity = fileIdentity(path);
     if (identity === null) continue;
-    if (inputs.has(identity)) throw new UsageError(`${flag} would overwrite the input, ${path}; choose another name`);
+    if (inputs.has(identity))
+      throw new UsageError((flag) => `${flag(field)} would overwrite the input, ${path}; choose another name`);
     if (identity === printedTo)
-      throw new UsageError(`${flag} and standard output would both write ${path}; choose another name`);
+      throw new UsageError(
+        (flag) => `${flag(field)} and standard output would both write ${path}; choose another name`,
+      );
   }
   for (const file of files)
     for (const folder of folders) {
       const [filePath, folderPath] = [realPath(file.path), realPath(folder.path)];
       const isInside = dirname(filePath) === folderPath && folder.writes.test(basename(filePath));
       if (isInside || `${folderPath}${sep}`.startsWith(`${filePath}${sep}`))
-        throw new UsageError(`${file.flag} and ${folder.flag} could both write ${file.path}; choose another name`);
+        throw new UsageError(
+          (flag) => `${flag(file.field)} and ${flag(folder.field)} could both write ${file.path}; choose another name`,
+        );
     }
 }
 

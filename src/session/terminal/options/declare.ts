@@ -79,7 +79,9 @@ export function defineCommand<O extends OptionDeclarations, const Request>(
       for (const [key, { sets }] of Object.entries(options)) {
         if (sets === undefined) continue;
         if (given.has(key) && given.has(sets))
-          throw new UsageError(`${flagOf(key)} does not go with ${flagOf(sets)}: give one of them`);
+          throw new UsageError(
+            (flag) => `${flag(kebabCase(key))} does not go with ${flag(kebabCase(sets))}: give one of them`,
+          );
         if (given.has(key)) values[sets] = values[key];
         delete values[key];
       }

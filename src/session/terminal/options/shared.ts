@@ -51,7 +51,7 @@ export function mutantOf(
   if (name !== undefined) return name;
   const others =
     names.length === 0 ? 'it has none' : `there are ${validNamesText(names, given!)}${didYouMean(given!, names)}`;
-  throw new UsageError(`--mutant: ${protocol} has none called ${JSON.stringify(given)}; ${others}`);
+  throw new UsageError((flag) => `${flag('mutant')}: ${protocol} has none called ${JSON.stringify(given)}; ${others}`);
 }
 
 export const clusterOptions = {
@@ -75,8 +75,8 @@ function launchText<T>(
   words?: readonly string[],
 ) {
   const declared = launchOptions[key];
-  const parse = (given: string): T => {
-    refuseProblem(valueProblem(declared, given));
+  const parse = (given: string, name: string): T => {
+    refuseProblem(valueProblem({ ...declared, flag: name }, given));
     return read(given);
   };
   return option({ label: declared.label, words, parse }, declared.help);
@@ -100,11 +100,11 @@ export function refuseProblem(problem: string | null): void {
 
 /** @param file the command's operand, which may name a program itself */
 export function checkProgramOptions(values: Readonly<Record<string, unknown>>, file: string | null): void {
-  refuseProblem(programConflict(values, file));
+  if (programConflict(values, file) !== null) throw new UsageError((flag) => programConflict(values, file, flag)!);
 }
 
 export function refuseClusterOptions(values: Readonly<Record<string, unknown>>): void {
-  refuseProblem(fileConflict(values));
+  if (fileConflict(values) !== null) throw new UsageError((flag, file) => fileConflict(values, flag, file)!);
 }
 
 export const playOptions = (host: 'threads' | 'inline') => ({

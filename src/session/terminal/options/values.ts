@@ -7,8 +7,18 @@ import { isPlain, type Plain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';
 import { ambiguity, didYouMean, matchName, parseCount, parseDecimal } from '#util/spelling.ts';
 
+/** A message whose option names depend on the caller: `--first-name` on the command line, `firstName` in the library. */
+export type UsageText = (flag: (name: string) => string, file: string) => string;
+
 export class UsageError extends Refusal {
   override name = 'UsageError';
+  readonly text: UsageText;
+
+  constructor(text: string | UsageText) {
+    const words = typeof text === 'string' ? () => text : text;
+    super(words((name) => `--${name}`, 'FILE'));
+    this.text = words;
+  }
 }
 
 export interface ValueParser<T> {

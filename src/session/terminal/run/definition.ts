@@ -13,7 +13,6 @@ import {
   playOptions,
   programOptions,
   refuseClusterOptions,
-  refuseProblem,
   stderr,
   strict,
 } from '../options/shared.ts';
@@ -82,9 +81,11 @@ export const runDefinition = defineCommand(
     const file = operands[0] ?? null;
     checkProgramOptions(values, file);
     if (values.program !== null && isGiven('host') && values.host === 'threads')
-      throw new UsageError('--host threads does not go with --program: each server is a process');
+      throw new UsageError(
+        (flag) => `${flag('host')} threads does not go with ${flag('program')}: each server is a process`,
+      );
     if (file !== null) refuseClusterOptions(values);
-    refuseProblem(rolesProblem(values));
+    if (rolesProblem(values) !== null) throw new UsageError((flag) => rolesProblem(values, flag)!);
     return { type: 'run', file, ...values, mutant: mutantOf(launchedProtocol(values), values.mutant) };
   },
 );

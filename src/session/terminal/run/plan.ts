@@ -8,7 +8,7 @@ import type { ReadScenario } from '#scenario/parse.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import type { ParsedRunOptions } from './definition.ts';
 import { UsageError } from '../options/values.ts';
-import { flagOf } from '../options/declare.ts';
+import { kebabCase } from '#util/spelling.ts';
 import { remarksBeside } from '#scenario/idle-faults.ts';
 
 export function plainRun(header: RunHeader): ScenarioRun {
@@ -32,7 +32,7 @@ export function builtInRun(read: ReadScenario | null, seed: number, options: Par
   const unfit = (['firstName', 'stderr', 'requireService', 'requireRecovery'] as const).find(
     (key) => options[key] !== null && options[key] !== false,
   );
-  if (unfit !== undefined) throw new UsageError(`${flagOf(unfit)} needs --program`);
+  if (unfit !== undefined) throw new UsageError((flag) => `${flag(kebabCase(unfit))} needs ${flag('program')}`);
   if (read !== null) return scenarioRun(read, seed);
   const { header, title } = defaultRun(options, seed);
   return { ...plainRun(header), title };

@@ -13,7 +13,9 @@ export async function checkWritable(path: string): Promise<void> {
   try {
     await checkTarget(path);
   } catch (error) {
-    throw error instanceof WriteError && !error.isSystem ? new UsageError(`--out: ${error.message}`) : error;
+    throw error instanceof WriteError && !error.isSystem
+      ? new UsageError((flag) => `${flag('out')}: ${error.message}`)
+      : error;
   }
 }
 

@@ -47,7 +47,8 @@ export const testDefinition = defineCommand(
     if (command === null) throw new UsageError('--program is missing, as in: synod test --program "python3 node.py"');
     const { min, max, first } = TEST_SECONDS;
     const limit = values.seconds ?? (values.runs === null ? first : max);
-    if (limit < min || limit > max) throw new UsageError(`--seconds must be from ${min} to ${max}, not ${limit}`);
+    if (limit < min || limit > max)
+      throw new UsageError((flag) => `${flag('seconds')} must be from ${min} to ${max}, not ${limit}`);
     const program = overTransport(
       { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
       transport,

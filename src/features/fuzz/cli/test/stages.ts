@@ -69,7 +69,9 @@ export async function runTest(
         const target = withTraits(program, traits, options.without);
         const unfit = mode === 'wall-clock' && program.faults.find((fault) => !wallClockFaults.includes(fault));
         if (unfit)
-          throw new UsageError(`--with ${unfit} needs a lock-step program; this one uses its own clock and files`);
+          throw new UsageError(
+            (flag) => `${flag('with')} ${unfit} needs a lock-step program; this one uses its own clock and files`,
+          );
         listener.begin?.(mode);
         const request = {
           type: 'test',
