@@ -5,7 +5,8 @@ import { computed, useId } from 'vue';
 import type { NodeWorld } from '#cluster/world/world.ts';
 import { nodeFaults } from '#cluster/network/faults/registry.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { latencyText, timeText } from '#util/format.ts';
+import { faultClause } from '#cluster/events/fault-text.ts';
+import { latencyText } from '#util/format.ts';
 import { fireTimer } from '../../actions/fault-actions.ts';
 import { activeFaults, isFrozen } from '#view/model/freeze.ts';
 import { persistedRef } from '../../stores/persisted-ref.ts';
@@ -24,7 +25,7 @@ const acting = computed(() => {
 });
 const summary = computed(() => {
   if (acting.value.length === 0) return 'no faults';
-  return acting.value.map(({ fault, settings }) => fault.describe(settings, timeText)).join(', ');
+  return acting.value.map(({ fault, settings }) => faultClause({ fault: fault.name, settings })).join(', ');
 });
 const timers = computed(() => {
   const node = nodeNow();

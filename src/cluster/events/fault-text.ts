@@ -118,7 +118,10 @@ export function faultSentence(event: Intervention, lost?: LostSaves, withholds =
 export const releasedSeconds = (us: number): string => `${us / 1_000_000} s`;
 
 /** What follows the name of a node with a fault: `has a full disk`. */
-export function faultClause({ fault, settings }: EventOf<'fault'>, time = timeText): string {
+export function faultClause(
+  { fault, settings }: Pick<EventOf<'fault'>, 'fault' | 'settings'>,
+  time = timeText,
+): string {
   return nodeFaultNamed(fault)?.describe(settings, time) ?? `has the fault ${fault}`;
 }
 
