@@ -15,6 +15,8 @@ function spawned(role: 'replayer' | 'job') {
   const workers = new Workers(
     () => worker as never,
     (problem) => problems.push(problem),
+    // No spares start: this one worker could never fill the set of spares.
+    new Promise<void>(() => {}),
   );
   workers.spawn({ role }).on('error', ({ message }: Error) => errors.push(message));
   vi.advanceTimersByTime(60_000);
