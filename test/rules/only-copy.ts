@@ -79,7 +79,7 @@ export const onlyCopy: RuleTable = {
     },
     {
       rule: 'a failing journal is reported',
-      edit: ['this.#settle(resolve); onProblem(problem);', 'this.#settle(resolve);'],
+      edit: ['this.#settle(resolve); onProblem(this.#problem);', 'this.#settle(resolve);'],
       test: reported,
     },
   ],
