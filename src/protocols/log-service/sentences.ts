@@ -43,7 +43,7 @@ export const installedWords =
   ({ first, last }: { first: number; last: number }, tense: Tense): string =>
     `${tense('installed', 'installs')} a snapshot in place of ${nouns} ${first} to ${last}`;
 
-/** The `why` of a redirect. Only Multi-Paxos has had the older texts. */
+/** The `why` of a redirect. A protocol that has had the older texts passes its engine. */
 export const redirectReasons = {
   'not-member': released(stored`this server is not a member`, {
     older: { [ENGINE_REWORDED]: stored`this is no member` },

@@ -21,6 +21,9 @@ import { closeProposal } from './labels/proposals.ts';
 import { stateQuorums } from './labels/stated-quorums.ts';
 import { LabelError, readLabels, readLearned, readsLabels } from './labels/read-labels.ts';
 import type { PuppetTurn } from './turn.ts';
+import { sentenceText } from '../kit/sentences/notes.ts';
+import { PAST, writeSentence } from '../kit/sentences/table.ts';
+import { programNotes } from './notes.ts';
 
 /** Calls to a service must take time, or a program that polls the service would stop virtual time. */
 const SERVICE_LATENCY_US = 1000;
@@ -33,12 +36,12 @@ export const CALL_SHOWN_MAX = 2000;
 
 /**
  * Reports a non-fatal error in a program's output.
- * @param text follows the server's name
+ * @param text the note to store, whose words follow the server's name
  * @param advice is shown but not recorded, so that it can change without changing a run's digest
  */
 export function reportMistake({ state, port, out }: PuppetTurn, mistake: Mistake, text: string, advice = ''): void {
   if (++state.mistakes <= NOTED_MAX) out.push({ type: 'note', text });
-  port.warn(state.setup.node, mistake, text + advice);
+  port.warn(state.setup.node, mistake, sentenceText(programNotes, text, PAST) + advice);
 }
 
 /** @param message the parsed `json`; undefined if the line is not JSON */
@@ -69,9 +72,10 @@ export function handlePrinted(turn: PuppetTurn, message: unknown, json: string):
     if (fields.type === 'init_ok') {
       state.isReady = true;
       port.shared.paxos.isRegister = fields.register === true && !decides;
-      const problem = stateQuorums(turn, fields.quorum_sizes);
-      if (problem !== null)
-        reportMistake(turn, 'label', `stated invalid quorums, which were ignored (${problem}): ${excerpt(body)}`);
+      if (!stateQuorums(turn, fields.quorum_sizes)) {
+        const args = { servers: setup.nodes.length, body: excerpt(body) };
+        reportMistake(turn, 'label', writeSentence(programNotes, 'invalid-quorums', args));
+      }
     } else if (!state.isReady) port.fail(setup.node, `the program answered init with ${excerpt(body)}`);
     else if (decides) {
       const problem = closeProposal(turn, fields, body);

@@ -111,7 +111,7 @@ export const elections: RuleTable = {
     },
     {
       rule: 'a preempted leader steps down',
-      edit: ['state.term.ballot, by), out); stepDown(state, out);', 'state.term.ballot, by), out);'],
+      edit: ['state.term.ballot, by }, out); stepDown(state, out);', 'state.term.ballot, by }, out);'],
       test: ['paper/paxos-made-moderately-complex.test.ts', 'a leader steps down when a higher ballot preempts it'],
     },
     {

@@ -38,10 +38,7 @@ export function notesIn<Table extends Forms>(
   return effects.flatMap((effect) => (effect.type === 'note' && readSentence(table, effect.text)) || []);
 }
 
-/**
- * Words a stored sentence for a person, with the user's names.
- * @param table none for a user's program, whose text is shown as it was written
- */
+/** Words a stored sentence, with the user's names. A text that the table lacks is shown as it was stored. */
 export function sentenceText(table: Forms | undefined, text: string, tense: Tense): string {
   const sentence = table && readSentence(table, text);
   const form = sentence && table[sentence.code]!;

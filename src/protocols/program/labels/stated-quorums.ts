@@ -11,16 +11,15 @@ export function sizesOf({ state, port }: PuppetTurn): QuorumSizes {
   return port.shared.paxos.quorums ?? majorities(state.setup.nodes.length);
 }
 
-/** Takes the field `quorum_sizes` of a server's `init_ok`. @returns what is wrong with its form, or `null` */
-export function stateQuorums({ state: { setup }, port, out }: PuppetTurn, given: unknown): string | null {
-  if (setup.engine < ENGINE_PROGRAM_SHAPES || setup.config.mode !== 'lock-step') return null;
+/** Takes the field `quorum_sizes` of a server's `init_ok`. @returns whether its form is valid */
+export function stateQuorums({ state: { setup }, port, out }: PuppetTurn, given: unknown): boolean {
+  if (setup.engine < ENGINE_PROGRAM_SHAPES || setup.config.mode !== 'lock-step') return true;
   const { paxos } = port.shared;
   const servers = setup.nodes.length;
   const isSize = (size: unknown): size is number =>
     Number.isInteger(size) && Number(size) >= 1 && Number(size) <= servers;
   const { phase1, phase2 } = given == null ? majorities(servers) : isObject(given) ? given : { phase1: 0, phase2: 0 };
-  if (!isSize(phase1) || !isSize(phase2))
-    return `"quorum_sizes" needs "phase1" and "phase2", each a whole number from 1 to ${servers}, the number of servers`;
+  if (!isSize(phase1) || !isSize(phase2)) return false;
   const fail = (why: string) =>
     port.violate(
       violationOf(QUORUMS_MEET, 0, `${nameOf(setup.node)} waits for ${sizesText({ phase1, phase2 })}, ${why}`, [
@@ -35,5 +34,5 @@ export function stateQuorums({ state: { setup }, port, out }: PuppetTurn, given:
       fail(`which need not share one of the ${servers} servers: the two sizes must add up to at least ${servers + 1}`);
   } else if (paxos.quorums.phase1 !== phase1 || paxos.quorums.phase2 !== phase2)
     fail(`but an earlier start stated ${sizesText(paxos.quorums)}: every server must state the same sizes`);
-  return null;
+  return true;
 }

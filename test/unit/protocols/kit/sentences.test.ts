@@ -8,6 +8,7 @@ import { paxosNotes } from '#protocols/paxos/machine/sentences.ts';
 import { decision } from '#protocols/twophase/sentences.ts';
 import { withNames } from '#util/names.ts';
 import { withReleasedWording } from '#util/released-wording.ts';
+import { programNotes } from '#protocols/program/notes.ts';
 
 describe('a new note', () => {
   const table = {
@@ -63,6 +64,12 @@ it.each(['{"code":"overtaken"}', 'gave up term 1: another server is in term 2', 
   'a note of a user’s program is not read: %s',
   (text) => expect(noteText({ name: 'program' }, { text }, PRESENT)).toBe(text),
 );
+
+it('a note about a program quotes the program as it is', () => {
+  const text = writeSentence(programNotes, 'invalid-quorums', { servers: 3, body: '{"n1":1.2}' });
+  const shown = withNames(['ann', 'bob'], () => noteText({ name: 'program' }, { text }));
+  expect(shown).toMatch(/^stated invalid quorums.*from 1 to 3.*: \{"n1":1\.2\}$/);
+});
 
 it('only the crash of a full disk is taken for one', () => {
   expect(isDiskFull('its disk is full: term 2; entry 3 could not be saved')).toBe(true);
