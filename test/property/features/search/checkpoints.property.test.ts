@@ -129,7 +129,11 @@ function compareAnswers(run: Ended, replayer: Replayer, random: Random, count = 
 function fuzzed(protocol: string, mutant: string | null, seed: number): RunHeader {
   for (let next = seed * 100; ; next++) {
     const { header } = sampleFuzzRun({ protocol, mutant, plan: seed % 2 === 0 ? 'full' : 'basic' }, next);
-    if (header.nodes.length <= 3 && header.nodes.length > 1) return header;
+    if (header.nodes.length > 3 || header.nodes.length === 1) continue;
+    // A run that falls idle at once has no checkpoint to start from.
+    const trial = new InlineCluster(header);
+    trial.runEvents(EVENTS / 4);
+    if (trial.scheduler.log.seq >= EVENTS / 4) return header;
   }
 }
 
