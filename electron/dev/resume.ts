@@ -1,6 +1,6 @@
 /** Carries what is on screen across a restart. build/dev/app-process.mjs holds it in between. */
 import type { App } from '#entry/window/app.ts';
-import { rerunScript } from '#scenario/rerun-script.ts';
+import { rerunScript } from '#scenario/writing/rerun-script.ts';
 import type { Resume } from '../main/launch/resume.ts';
 
 type Shown = Awaited<ReturnType<typeof shownIn>>;

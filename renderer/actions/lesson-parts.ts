@@ -1,5 +1,5 @@
 /** Which part of the window an action needs, so that a lesson which hides the part also withholds the action. */
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 import type { Action, ActionContext, ActionGroup } from './action.ts';
 
 /** `null`: the action works in every step. */

@@ -17,7 +17,7 @@ import { repeatText } from '#view/model/repeats.ts';
 import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
 import { fateOf, slotWord } from '#view/model/words.ts';
 import { inRank, readable } from '#protocols/kit/face/face.ts';
-import type { Hidden, Showable } from '#scenario/step-show.ts';
+import type { Hidden, Showable } from '#scenario/teaching/step-show.ts';
 import { introducedStatus, speaksPlainly } from '#view/stage/introduced.ts';
 import { stripOf } from '#view/stage/strip.ts';
 import { decisionsIn } from '#view/model/holdings.ts';

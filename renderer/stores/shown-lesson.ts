@@ -1,7 +1,7 @@
 /** What the rest of the window knows of the open lesson. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 import { stableList } from '../lib/stable.ts';
 
 interface LessonFacts {

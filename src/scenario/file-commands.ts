@@ -21,7 +21,7 @@ import { FOLLOWER, isRole, LEADER } from '#cluster/commands/leader.ts';
 import { withRole } from '#cluster/script/leader-placeholder.ts';
 import { canNodeExist, noNodeText } from '#cluster/run-file/schema.ts';
 import { STEP_LENGTH_MAX } from './trace/read-step.ts';
-import { CONDITION_LENGTH_MAX } from './conditions.ts';
+import { CONDITION_LENGTH_MAX } from './expectations/conditions.ts';
 import { TIME_MAX_US, timeSchema } from './quantity.ts';
 import { configFromUnits, fromUnits, isPlain, expandFaultShorthands } from './units.ts';
 import { LEADERS_REGION, noRegionText, regionNamed, type Region } from '#cluster/network/regions.ts';

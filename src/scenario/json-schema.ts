@@ -15,15 +15,15 @@ import { stepForms } from './trace/read-step.ts';
 import { TRACE_STEPS_MAX } from '#protocols/kit/trace.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { assumedProgram } from './program.ts';
-import { conditionForms } from './conditions.ts';
-import { exactForms } from './exact-expectations.ts';
+import { conditionForms } from './expectations/conditions.ts';
+import { exactForms } from './expectations/exact-expectations.ts';
 import { isNodeSetting } from './config-nodes.ts';
-import { expectationForms } from './expectations.ts';
+import { expectationForms } from './expectations/expectations.ts';
 import { commandMeanings, fieldMeanings, timingMeanings } from './meanings.ts';
 import { nodesOf, scenarioSchema } from './schema.ts';
-import { withShorthands } from './shorthands.ts';
-import { endingFields } from './lesson-ending.ts';
-import { stepMeanings } from './step-schema.ts';
+import { withShorthands } from './yaml/shorthands.ts';
+import { endingFields } from './teaching/lesson-ending.ts';
+import { stepMeanings } from './teaching/lesson-step-schema.ts';
 import { systems } from '#protocols/systems.ts';
 
 interface JsonSchema {

@@ -1,7 +1,7 @@
 /** Descriptions of scenario fields, commands and conditions, for the manual and the JSON Schema. */
 import type { CommandType } from '#cluster/commands/commands.ts';
 import { VOTERS_FIELD, VOTERS_MEANING } from '#protocols/roles.ts';
-import { endingMeanings } from './lesson-ending.ts';
+import { endingMeanings } from './teaching/lesson-ending.ts';
 
 /** Top-level fields, in the order in which to write them. */
 export const fieldMeanings: { readonly [field: string]: string } = {

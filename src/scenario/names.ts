@@ -5,7 +5,7 @@ import { protocols } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { matchName } from '#util/spelling.ts';
-import { withAddedNames } from './added-names.ts';
+import { withAddedNames } from './trace/added-names.ts';
 import { mapConfigNodes } from './config-nodes.ts';
 import { isPlain, type Plain } from './units.ts';
 

@@ -23,15 +23,15 @@ import { readJson } from '#cluster/run-file/json.ts';
 import { newerVersionText, type FileFormat } from '#cluster/run-file/versions.ts';
 import type { LineComment } from '#cluster/run-file/written.ts';
 import { Refusal } from '#util/refusal.ts';
-import { bareNodeRemarks } from './bare-nodes.ts';
+import { bareNodeRemarks } from './warnings/bare-nodes.ts';
 import { commandHint } from './command-hints.ts';
-import { commaHint, joinGivenPairs } from './cut-values.ts';
-import { expandShorthands } from './expand.ts';
-import { idleFaultsIn, type IdleRemark } from './idle-faults.ts';
+import { commaHint, joinGivenPairs } from './yaml/cut-values.ts';
+import { expandShorthands } from './yaml/expand.ts';
+import { idleFaultsIn, type IdleRemark } from './warnings/idle-faults.ts';
 import { commentsOfFile } from './trace/comments.ts';
 import { namesIn, pathInFile, withNodeIds } from './names.ts';
 import { predictMissingEvidence } from './judge/foresight.ts';
-import { remarksOn } from './remarks.ts';
+import { remarksOn } from './warnings/remarks.ts';
 import {
   programScenarioSchema,
   SCENARIO_COMMANDS_MAX,
@@ -39,13 +39,13 @@ import {
   systemScenarioSchema,
   type Scenario,
 } from './schema.ts';
-import { readSteps, type LessonStep } from './steps.ts';
-import { withQuotedSteps } from './trace-lines.ts';
+import { readSteps, type LessonStep } from './teaching/lesson-steps.ts';
+import { withQuotedSteps } from './trace/pasted-lines.ts';
 import type { Plain } from './units.ts';
-import { yamlProblem } from './yaml-problems.ts';
-import { yamlWarnings } from './yaml-warnings.ts';
-import { dropEmptyGroups, joinDecimalCommas, keepTexts, mismatchInFile, withPlainSpaces } from './source-text.ts';
-import { respell } from './respell.ts';
+import { yamlProblem } from './yaml/problems.ts';
+import { yamlWarnings } from './yaml/warnings.ts';
+import { dropEmptyGroups, joinDecimalCommas, keepTexts, mismatchInFile, withPlainSpaces } from './yaml/source-text.ts';
+import { respell } from './yaml/respell.ts';
 import { systemNamed, systems } from '#protocols/systems.ts';
 import { withNames } from '#util/names.ts';
 import { DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';

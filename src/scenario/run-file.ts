@@ -2,9 +2,9 @@ import { runFileError } from '#cluster/run-file/error.ts';
 import { parseRunFile, type OpenedRunFile, type WrittenExpectations } from '#cluster/run-file/run-file.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { ConditionError, type ConditionVocabulary } from './conditions.ts';
-import { expectedOf, type Expected } from './expect.ts';
-import { readExpectation } from './expectations.ts';
+import { ConditionError, type ConditionVocabulary } from './expectations/conditions.ts';
+import { expectedOf, type Expected } from './expectations/expect.ts';
+import { readExpectation } from './expectations/expectations.ts';
 
 export interface OpenedRun extends OpenedRunFile {
   readonly expected: Expected | null;

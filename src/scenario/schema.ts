@@ -12,10 +12,15 @@ import type { Command } from '#cluster/commands/commands.ts';
 import type { Condition } from '#cluster/script/patterns.ts';
 import { checkClients, clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
-import { checkChallenge, writtenChallengeSchema } from './challenge.ts';
-import { comparedListSchema, protocolSchema } from './compared.ts';
-import { CONDITION_LENGTH_MAX, ConditionError, readCondition, type ConditionVocabulary } from './conditions.ts';
-import { readExpectation } from './expectations.ts';
+import { checkChallenge, writtenChallengeSchema } from './teaching/challenge.ts';
+import { comparedListSchema, protocolSchema } from './comparisons/compared.ts';
+import {
+  CONDITION_LENGTH_MAX,
+  ConditionError,
+  readCondition,
+  type ConditionVocabulary,
+} from './expectations/conditions.ts';
+import { readExpectation } from './expectations/expectations.ts';
 import {
   checkExecutable,
   checkDirection,
@@ -30,8 +35,8 @@ import {
   type FileCommand,
 } from './file-commands.ts';
 import { TIME_MAX_US, timeSchema } from './quantity.ts';
-import { checkEnding, endingFields } from './lesson-ending.ts';
-import { stepsSchema } from './step-schema.ts';
+import { checkEnding, endingFields } from './teaching/lesson-ending.ts';
+import { stepsSchema } from './teaching/lesson-step-schema.ts';
 import { sweepSchema } from './sweep.ts';
 import { configFromUnits } from './units.ts';
 import { foundersOf } from '#cluster/setup/deployment.ts';
@@ -50,7 +55,7 @@ import { validateChecks } from '#cluster/checks/not-run.ts';
 import { checksSchema } from '#cluster/setup/checks.ts';
 import { checkNotes, notesSchema } from './notes.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
-import { commandStepsIn, stepsIn, traceSchema, type StepRemark, type Trace } from './trace.ts';
+import { commandStepsIn, stepsIn, traceSchema, type StepRemark, type Trace } from './trace/trace.ts';
 import { configWithNative, nativeSchema } from './native.ts';
 
 export const SCENARIO_COMMANDS_MAX = 10_000;

@@ -3,14 +3,14 @@ import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { LineComment } from '#cluster/run-file/written.ts';
 import { flawCode } from '#protocols/kit/mutants/hidden-flaw.ts';
-import { CHALLENGE_SEED_DEFAULT, challengeOf } from './challenge.ts';
-import { expectedOf, type Expected } from './expect.ts';
-import type { IdleRemark } from './idle-faults.ts';
+import { CHALLENGE_SEED_DEFAULT, challengeOf } from './teaching/challenge.ts';
+import { expectedOf, type Expected } from './expectations/expect.ts';
+import type { IdleRemark } from './warnings/idle-faults.ts';
 import type { Scenario } from './schema.ts';
 import { deploymentOf } from '#cluster/setup/deployment.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runNotes } from './notes.ts';
-import { scriptOf, TRACE_SEED_DEFAULT } from './trace.ts';
+import { scriptOf, TRACE_SEED_DEFAULT } from './trace/trace.ts';
 import { checkProgramScript, type StartedProgram } from './program.ts';
 import { forWorkload } from './workload.ts';
 

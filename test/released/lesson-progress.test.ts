@@ -10,7 +10,7 @@ import { stepToResume } from '#features/teaching/window/progress.ts';
 import { idOf } from '#protocols/kit/protocol.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import type { LessonStep } from '#scenario/steps.ts';
+import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 
 const released = readFileSync(join(import.meta.dirname, 'lesson-steps.tsv'), 'utf8')
   .trim()

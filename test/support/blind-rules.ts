@@ -1,5 +1,5 @@
 /** Ways to answer multiple-choice questions without knowing the subject, and how far each one beats chance. */
-import type { LessonStep } from '#scenario/steps.ts';
+import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 
 export interface Question {
   readonly say: string;

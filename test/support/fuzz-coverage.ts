@@ -13,7 +13,7 @@ import type { Setting } from '#protocols/kit/settings.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { scenarioSchema } from '#scenario/schema.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { sameJson } from '#util/json.ts';
 
 type Plain = { readonly [field: string]: unknown };

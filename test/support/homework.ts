@@ -1,4 +1,4 @@
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { gradeAnswer } from '#features/teaching/challenge/grade-answer.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';

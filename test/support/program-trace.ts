@@ -4,7 +4,7 @@ import { driveResultOf } from '#session/terminal/drive/inline.ts';
 import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';

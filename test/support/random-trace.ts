@@ -5,7 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { sampleStep } from '#features/fuzz/full/by-hand.ts';
 import { TRACE_UNTIL, type TraceStep } from '#protocols/kit/trace.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
-import { scriptOf } from '#scenario/trace.ts';
+import { scriptOf } from '#scenario/trace/trace.ts';
 import { createRandom, nextFloat, nextItem, type Random } from '#util/random.ts';
 import { headerWith, Played } from './trace.ts';
 

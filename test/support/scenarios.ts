@@ -1,6 +1,6 @@
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { libraryFile, libraryText } from '#scenario/library.ts';
-import { ExpectationJudge } from '#scenario/expect.ts';
+import { ExpectationJudge } from '#scenario/expectations/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun, type ScenarioRun } from '#scenario/start.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';

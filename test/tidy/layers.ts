@@ -62,7 +62,7 @@ export const isImpure = (path: string): boolean => isIn(path, IMPURE) && !isIn(p
 /** What the window may load of scenarios and features: their limits and words, and not their work. */
 const WORDS_AND_LIMITS = [
   ...CONTRACTS,
-  'src/scenario/{compared,quantity,trace/read-step}.ts',
+  'src/scenario/{comparisons/compared,quantity,trace/read-step}.ts',
   'src/features/experiments/atlas/{atlas,classes,graph-shapes,graphs,looks,rows}.ts',
   'src/features/experiments/compare/{columns,fairness,live,periods,ranking,spread,summary,table}.ts',
   'src/features/experiments/sweep/{chart,limits.ts,text.ts,values.ts}',

@@ -2,7 +2,7 @@
 import { Plus } from '@lucide/vue';
 import { storeToRefs } from 'pinia';
 import { computed, ref, useTemplateRef, watch } from 'vue';
-import { COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
+import { COMPARED_MAX, COMPARED_MIN } from '#scenario/comparisons/compared.ts';
 import { CLIENTS_MAX, NODES_MAX, NODES_MIN } from '#protocols/kit/protocol.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
 import { systemNamed } from '#protocols/systems.ts';

@@ -1,7 +1,7 @@
 /** The form of a new comparison. It outlives the dialog, so that a deployment is entered only once. */
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
-import { COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
+import { COMPARED_MAX, COMPARED_MIN } from '#scenario/comparisons/compared.ts';
 import { protocols } from '#protocols/kits.ts';
 import { DEFAULT_DEPLOYMENT } from '#renderer/dialogs/deployment/deployment.ts';
 import { defaultClusterChoice, type ClusterChoice } from '#renderer/dialogs/cluster-choice.ts';

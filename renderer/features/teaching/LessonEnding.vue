@@ -2,7 +2,7 @@
 /** A lesson's last card: what it has taught, and where to go from here. */
 import { ArrowLeft } from '@lucide/vue';
 import { computed, type Component } from 'vue';
-import type { LessonEnding } from '#scenario/lesson-ending.ts';
+import type { LessonEnding } from '#scenario/teaching/lesson-ending.ts';
 import NodeText from '#renderer/components/NodeText.vue';
 import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';

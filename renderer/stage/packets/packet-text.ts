@@ -7,7 +7,7 @@ import { Reader } from '#util/codec.ts';
 import { latencyText } from '#util/format.ts';
 import { shortened } from '#util/graphemes.ts';
 import { reportLabels } from './report-label.ts';
-import type { Hidden } from '#scenario/step-show.ts';
+import type { Hidden } from '#scenario/teaching/step-show.ts';
 
 /** For example, `prepare · n1 → n2 · duplicate`. */
 export function packetTitle(protocol: AnyProtocol, packet: PacketWorld): string {

@@ -10,7 +10,7 @@ import { resolveRoles } from '#cluster/script/leader-placeholder.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { actorNamed, idOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { wordKey } from '#cluster/step-syntax/vocabulary.ts';
-import { readCondition, type Occurrence } from '#scenario/conditions.ts';
+import { readCondition, type Occurrence } from '#scenario/expectations/conditions.ts';
 import { parseScenario, readScenarioSource, scenarioIn, type ReadScenario } from '#scenario/parse.ts';
 import { timeText } from '#util/format.ts';
 import { scenarioRun } from '#scenario/start.ts';
@@ -22,7 +22,7 @@ import { publicError, withoutLines } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { readScenario, textOf } from './source.ts';
 import type { Cluster, ClusterOptions, Command, RunResult, Source } from './types.ts';
-import { faultsCausedBy, remarksBeside } from '#scenario/idle-faults.ts';
+import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 import { fileProblemText } from '#cluster/run-file/error.ts';
 
 /** The start of the path of a field in a scenario's only command. */

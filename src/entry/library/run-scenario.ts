@@ -7,7 +7,7 @@ import { withNetwork, builtInRun, SEED_COUNT } from '#session/terminal/run/plan.
 import { checkWritable } from '#session/terminal/run/save.ts';
 import { driveThreads } from '#session/terminal/drive/threads.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
-import { withUntil } from '#scenario/trace.ts';
+import { withUntil } from '#scenario/trace/trace.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runDefinition, type ParsedRunOptions as RunRequest } from '#session/terminal/run/definition.ts';
 import { optionsOf, signalOf, parseOptions, typedOptions } from './options.ts';

@@ -11,7 +11,7 @@ import { features } from './features.ts';
 import { refuseValue } from './options.ts';
 import { withoutLines } from './refusals.ts';
 import type { Source } from './types.ts';
-import { remarksBeside } from '#scenario/idle-faults.ts';
+import { remarksBeside } from '#scenario/warnings/idle-faults.ts';
 import { fileProblemText, type PlacedRemark } from '#cluster/run-file/error.ts';
 
 /** Returns the file or story that a source names; null if the source is the content itself. */

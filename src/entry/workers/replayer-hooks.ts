@@ -1,6 +1,6 @@
 import type { ReplayerHooks } from '#cluster/replayer/replayer.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expect.ts';
+import { ExpectationJudge, type Expected, type JudgeState } from '#scenario/expectations/expect.ts';
 import { verdictMomentText } from '#util/format.ts';
 
 export const replayerHooks: ReplayerHooks = {

@@ -4,7 +4,7 @@ import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { mutantNamed } from '#protocols/kits.ts';
 import { DECIDING_PROGRAM, isProgram } from '#protocols/program/config.ts';
 import type { FindingLine } from '#protocols/program/label-account.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { endsByHand } from '#scenario/trace/lines.ts';
 import { fuzzerChecks } from './checks.ts';
 import type { ExecutedRun } from './execute.ts';

@@ -13,7 +13,7 @@ import { sortOf, textOf, textOfOperation } from '#protocols/log-service/command.
 import type { Operation } from '#protocols/log-service/operation.ts';
 import { parseValue } from '#protocols/log-service/text.ts';
 import { plural } from '#util/plural.ts';
-import { nodesNamedIn, type Expectation } from '../expectations.ts';
+import { nodesNamedIn, type Expectation } from '../expectations/expectations.ts';
 import { whyNobodyCan } from './actors.ts';
 import { NOTHING_ANSWERED } from '#cluster/checks/linearizability/answered.ts';
 import { FIXED_RESULT, proposalIn, whyUnproposed, whyUnwritten } from './values.ts';

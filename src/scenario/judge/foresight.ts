@@ -7,7 +7,7 @@ import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { sortOf } from '#protocols/log-service/command.ts';
 import { parseValue } from '#protocols/log-service/text.ts';
-import { nodesNamedIn, type Expectation } from '../expectations.ts';
+import { nodesNamedIn, type Expectation } from '../expectations/expectations.ts';
 import type { Scenario } from '../schema.ts';
 import { whyNobodyCan } from './actors.ts';
 import { FIXED_RESULT, isEntryText, proposalIn, whyUnproposed, whyUnwritten } from './values.ts';

@@ -9,8 +9,8 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
-import { ExpectationJudge, type Expected } from '../expect.ts';
-import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations.ts';
+import { ExpectationJudge, type Expected } from '../expectations/expect.ts';
+import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations/expectations.ts';
 import { ExpectedDamage } from './expected-damage.ts';
 import { HistoryJudge, SUMMARY_CALLS_MAX, type HistoryVerdict } from './history-verdict.ts';
 

@@ -13,11 +13,11 @@ import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { Refusal } from '#util/refusal.ts';
 import { withNames } from '#util/names.ts';
-import { bareNodeRemarks, withoutBareNodes } from '../bare-nodes.ts';
+import { bareNodeRemarks, withoutBareNodes } from '../warnings/bare-nodes.ts';
 import { commandsOf, fileCommandSchema } from '../file-commands.ts';
 import { withNamedNodes, withNodeIds } from '../names.ts';
 import { timeText } from '#util/format.ts';
-import { written } from '../written-command.ts';
+import { written } from '../writing/written-command.ts';
 import { commentsIn, rowsOf } from './comments.ts';
 import { handLinesOf, skippedSteps, type HandLine } from './lines.ts';
 

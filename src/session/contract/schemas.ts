@@ -1,7 +1,7 @@
 /** Parts of requests that the core and the features share. */
 import * as z from 'zod';
 import { SPEED_MAX, SPEED_MIN } from '#cluster/events/frames.ts';
-import { COMPARED_MAX } from '#scenario/compared.ts';
+import { COMPARED_MAX } from '#scenario/comparisons/compared.ts';
 
 export const clusterSchema = z
   .int()

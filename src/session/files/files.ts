@@ -17,7 +17,7 @@ import { commandOf, goLabOf } from '#protocols/program/go-lab/command.ts';
 import { programOf } from '#protocols/program/config.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import type { ClusterService } from '../run/cluster-service.ts';
 import type { RunSoFar } from '../run/handles.ts';
 import type { Document } from './document.ts';

@@ -1,8 +1,8 @@
 import { DEMO_CLIENT } from '#cluster/client/client-settings.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { comparisonStories as comparisons } from '#scenario/comparison-stories.ts';
+import { comparisonStories as comparisons } from '#scenario/comparisons/comparison-stories.ts';
 import { experiments } from '#scenario/experiments.ts';
-import { exerciseTexts } from '#scenario/exercises.ts';
+import { exerciseTexts } from '#scenario/teaching/exercises.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { matchName } from '#util/spelling.ts';
 import { nameInSourcePath } from './source-path.mjs';

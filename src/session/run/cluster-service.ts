@@ -10,7 +10,7 @@ import type { NodeInspection, RunHeader } from '#cluster/setup/run.ts';
 import type { Comparison, MomentEvents, TimelineMoment } from '#cluster/replay/timeline.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { sameJson } from '#util/json.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { DialogHold } from '../files/dialog-hold.ts';

@@ -5,7 +5,7 @@ import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { whyUnavailable, type Feature } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import type { ClusterHandle } from './handles.ts';
 
 /**

@@ -9,7 +9,7 @@ import type { Run } from '#cluster/setup/run.ts';
 import type { LoadResult, Resumption } from '#cluster/replayer/messages.ts';
 import type { RunMark } from '#cluster/threads/messages.ts';
 import { programOf } from '#protocols/program/config.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { SystemFailure } from '#util/system-failure.ts';
 import type { ClusterHandle, ClusterStartOptions, Engine, ReplayerHandle } from './handles.ts';
 import { Halt, NO_CRASH, sentence } from './halt.ts';

@@ -4,7 +4,7 @@ import type { LineComment } from '#cluster/run-file/written.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import type { StartedProgram } from '#scenario/program.ts';
 import type { DocumentFile } from '../files/document.ts';
 import type { Branches } from './branches.ts';

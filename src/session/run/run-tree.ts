@@ -12,7 +12,7 @@ import type { Period } from '#cluster/results/period.ts';
 import type { Run, RunPlace } from '#cluster/setup/run.ts';
 import { readOnlyReason } from '#cluster/run-file/schema.ts';
 import type { Branch, Comparison, MarkKind, TimelineUpdate, UndoLabels } from '#cluster/replay/timeline.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { endsByHand, handLinesOf, skippedSteps } from '#scenario/trace/lines.ts';
 import { sameJson } from '#util/json.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';

@@ -9,7 +9,7 @@ import { completeNetwork } from '#cluster/network/settings.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isInLibrary, libraryFile, libraryText } from '#scenario/library.ts';
-import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
 import { firstNameOf, type StartedProgram } from '#scenario/program.ts';
 import { expectedOfSession, openRunFile, type OpenedRun } from '#scenario/run-file.ts';

@@ -2,7 +2,7 @@
  * One open branch of a run, with its own threads. Branches of one tree share the replayer thread, which caches their
  * common prefix.
  */
-import { isByHandOnly } from '#scenario/by-hand-only.ts';
+import { isByHandOnly } from '#scenario/teaching/by-hand-only.ts';
 import type { CommandPlace, MainProblem } from '../contract/contract.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
@@ -20,7 +20,7 @@ import type { LoadResult } from '#cluster/replayer/messages.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { withNames } from '#util/names.ts';
 import { namedIds } from '#protocols/kit/named-text.ts';

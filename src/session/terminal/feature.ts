@@ -1,6 +1,6 @@
 import type { ReadScenario } from '#scenario/parse.ts';
 import type { Scenario } from '#scenario/schema.ts';
-import type { LessonStep } from '#scenario/steps.ts';
+import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 import type { ScenarioWarnings } from './run/plan.ts';
 import type { PlayOptions } from './run/play.ts';
 import type { Subcommand } from './subcommand.ts';

@@ -2,7 +2,7 @@
 import { protocolGlossaries } from '#protocols/glossaries.ts';
 import { slotWord, type Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 import type { Glossary, GlossaryEntry } from '#protocols/kit/glossary.ts';
 import { synodGlossary } from './synod-words.ts';
 

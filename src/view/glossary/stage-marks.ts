@@ -1,7 +1,7 @@
 /** What the marks on the stage mean, in a protocol's words. */
 import type { Face } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 import { slotWord } from '../model/words.ts';
 import { definitionOf, ownEntries } from './glossary.ts';
 

@@ -1,7 +1,7 @@
 /** Takes out of the stage's cards and captions what a lesson has not introduced (scenario/step-show.ts). */
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import { headCount, needing } from '#protocols/kit/face/phrases.ts';
-import type { Hidden, Showable } from '#scenario/step-show.ts';
+import type { Hidden, Showable } from '#scenario/teaching/step-show.ts';
 import type { NodeCard } from './nodes/card.ts';
 
 type Card = Omit<NodeCard, 'name'>;

@@ -10,7 +10,7 @@ import { repeatOf } from '../model/repeats.ts';
 import { readable, slotWord } from '../model/words.ts';
 import { fittedValue, widthOf, wordWidth } from './nodes/fit-text.ts';
 import { answerLabel, labelOf } from './rows/labels.ts';
-import type { Hidden } from '#scenario/step-show.ts';
+import type { Hidden } from '#scenario/teaching/step-show.ts';
 import { speaksPlainly } from './introduced.ts';
 
 export interface Decision {

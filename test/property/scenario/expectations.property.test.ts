@@ -1,8 +1,8 @@
 /** Holds expectations and the terminal's summary against plain references (verdicts/). */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { conditionForms } from '#scenario/conditions.ts';
-import { expectationForms } from '#scenario/expectations.ts';
+import { conditionForms } from '#scenario/expectations/conditions.ts';
+import { expectationForms } from '#scenario/expectations/expectations.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { tracePrefixes } from '#test/support/random-trace.ts';
 import { auditVerdicts, type VerdictAudit } from './verdicts/audit.ts';

@@ -10,8 +10,8 @@ import { fileText } from '#session/files/file-text.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { conditionForms, readCondition } from '#scenario/conditions.ts';
-import { expectationForms, readExpectation } from '#scenario/expectations.ts';
+import { conditionForms, readCondition } from '#scenario/expectations/conditions.ts';
+import { expectationForms, readExpectation } from '#scenario/expectations/expectations.ts';
 import { rate, rateText, share, shareText, timeUs } from '#scenario/quantity.ts';
 import { timeText } from '#util/format.ts';
 

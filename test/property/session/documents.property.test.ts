@@ -10,7 +10,7 @@ import { UndoStack, type UndoableAction } from '#session/run/undo.ts';
 import type { IpcResult } from '#session/contract/contract.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { createHeader } from '#cluster/setup/run.ts';
-import { comparisonFileText } from '#scenario/comparison-file.ts';
+import { comparisonFileText } from '#scenario/comparisons/comparison-file.ts';
 import { isComparisonId } from '#session/files/comparison-journal.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { recentRuns, recover, recoverComparison } from '#session/files/recent-runs.ts';

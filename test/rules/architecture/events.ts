@@ -174,7 +174,7 @@ export const events: RuleTable = {
       ],
     },
   ],
-  'src/scenario/expect.ts': [
+  'src/scenario/expectations/expect.ts': [
     {
       rule: 'expectations see rechecked violations',
       edit: ['if (this.recheck === null) return', 'if (true) return'],

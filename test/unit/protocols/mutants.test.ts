@@ -9,7 +9,7 @@ import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { SLOW } from '../../support/tiers.ts';
 
 describe('the mutant registry', () => {

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { handText, readHandText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
-import { translateShared } from '#scenario/translate.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
+import { translateShared } from '#scenario/comparisons/translate.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { played, runOf } from '../../support/scenarios.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isByHandOnly } from '#scenario/by-hand-only.ts';
+import { isByHandOnly } from '#scenario/teaching/by-hand-only.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

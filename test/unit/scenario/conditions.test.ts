@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ConditionError, readCondition } from '#scenario/conditions.ts';
-import { readExpectation } from '#scenario/expectations.ts';
+import { ConditionError, readCondition } from '#scenario/expectations/conditions.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 const vocabulary = { protocol: protocolNamed('paxos'), nodes: [1, 2, 3, 4, 5], clients: 0 };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EventBody, RunEvent } from '#cluster/events/events.ts';
-import { ExpectationJudge } from '#scenario/expect.ts';
-import { readExpectation } from '#scenario/expectations.ts';
+import { ExpectationJudge } from '#scenario/expectations/expect.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { slotRecord } from '#protocols/paxos/machine/state.ts';

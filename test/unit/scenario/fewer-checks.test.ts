@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkNames } from '#protocols/proofs.ts';
 import { libraryText } from '#scenario/library.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { reported, reportedJson } from '#test/support/reported.ts';
 import { libraryRun, outcome, played, runOf } from '#test/support/scenarios.ts';
 

@@ -3,7 +3,7 @@ import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { RunMoment } from '#features/search/futures/moment.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { answerAt, momentOf, opened } from '../../support/futures.ts';
 import { stateOnDisks } from '../../support/given.ts';
 import { libraryRun, played, runOf } from '../../support/scenarios.ts';

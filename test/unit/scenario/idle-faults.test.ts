@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { linkFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { parseScenario } from '#scenario/parse.ts';
 
 const file = (rest: string, head = 'protocol: raft'): string => `synod: 1\ntitle: Faults\n${head}\nnodes: 3\n${rest}\n`;

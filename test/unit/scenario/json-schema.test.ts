@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scenarioJsonSchema, configDefaults } from '#scenario/json-schema.ts';
 import { library, libraryText } from '#scenario/library.ts';
-import { conditionForms } from '#scenario/conditions.ts';
+import { conditionForms } from '#scenario/expectations/conditions.ts';
 import { conditionMeanings, fieldMeanings } from '#scenario/meanings.ts';
 import { protocols } from '#protocols/kits.ts';
 import { scenarioSchema } from '#scenario/schema.ts';

@@ -8,10 +8,10 @@ import { recordRun } from '#features/experiments/compare/run/repeat.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
 import { systemOf } from '#protocols/systems.ts';
-import { comparisonText } from '#scenario/comparison-text.ts';
+import { comparisonText } from '#scenario/comparisons/comparison-text.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { SLOW } from '../../support/tiers.ts';
-import { clustersIn } from '#scenario/comparison.ts';
+import { clustersIn } from '#scenario/comparisons/comparison.ts';
 
 const file = (rest: string) => `synod: 1\ntitle: T\n${rest}\n`;
 const read = (text: string, overrides = {}) =>

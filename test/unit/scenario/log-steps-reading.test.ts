@@ -3,7 +3,7 @@ import { readTrace } from '#scenario/trace/read-step.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { outcome, played, runOf } from '#test/support/scenarios.ts';
 import { headerWith } from '#test/support/trace.ts';
 import { runScenario } from '../../../src/index.ts';

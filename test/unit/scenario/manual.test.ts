@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { protocolNamed } from '#protocols/kits.ts';
-import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
-import { readCondition } from '#scenario/conditions.ts';
-import { readExpectation } from '#scenario/expectations.ts';
+import { isComparisonText, parseComparison } from '#scenario/comparisons/comparison.ts';
+import { readCondition } from '#scenario/expectations/conditions.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { conditionMeanings } from '#scenario/meanings.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';

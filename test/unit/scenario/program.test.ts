@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { programHeader } from '#cluster/setup/program.ts';
-import { parseComparison } from '#scenario/comparison.ts';
-import { ExpectationJudge } from '#scenario/expect.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
+import { ExpectationJudge } from '#scenario/expectations/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { primaryCopy, programRun, proxyTo, type MemoryProgram } from '../../support/memory-programs.ts';
 
 const HEAD = 'synod: 1\ntitle: Mine\nprogram: ./node\nnodes: 3\n';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { patternText } from '#cluster/script/pattern-text.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { readCondition } from '#scenario/conditions.ts';
+import { readCondition } from '#scenario/expectations/conditions.ts';
 import { outcome, played, runOf } from '../../support/scenarios.ts';
 
 const vocabulary = (name: string) => ({ protocol: protocolNamed(name), nodes: [1, 2, 3], clients: 0 });

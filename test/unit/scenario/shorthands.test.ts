@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { parse, parseDocument } from 'yaml';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
 import { readTimeRange } from '#features/experiments/sweep/values.ts';
-import { expandShorthands } from '#scenario/expand.ts';
+import { expandShorthands } from '#scenario/yaml/expand.ts';
 import { scenarioJsonSchema } from '#scenario/json-schema.ts';
-import { alternatives, rootShape } from '#scenario/shapes.ts';
-import type { SchemaShape } from '#scenario/shorthands.ts';
-import { clustersIn } from '#scenario/comparison.ts';
+import { alternatives, rootShape } from '#scenario/yaml/shapes.ts';
+import type { SchemaShape } from '#scenario/yaml/shorthands.ts';
+import { clustersIn } from '#scenario/comparisons/comparison.ts';
 
 const ajv = new Ajv({ allErrors: true, verbose: true, inlineRefs: false, code: { optimize: false } });
 const accepts = ajv.compile(scenarioJsonSchema());

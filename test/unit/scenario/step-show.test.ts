@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { showables } from '#scenario/step-show.ts';
+import { showables } from '#scenario/teaching/step-show.ts';
 import { stepsOf } from '#test/unit/features/teaching/lesson/learner.ts';
 
 const lesson = (steps: readonly string[], protocol = 'paxos'): string =>

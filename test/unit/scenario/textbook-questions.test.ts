@@ -6,7 +6,7 @@ import { givenReach } from '#cluster/setup/given.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { ENGINE_ALL_VIOLATIONS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { expectedOf } from '#scenario/expect.ts';
+import { expectedOf } from '#scenario/expectations/expect.ts';
 import { libraryText } from '#scenario/library.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
 import { gradeText, Player } from '../../support/challenges.ts';

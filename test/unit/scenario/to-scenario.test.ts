@@ -7,7 +7,7 @@ import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { headerOfEngine } from '../../support/older-run.ts';
 import { randomConditions } from '../../support/random-conditions.ts';
 import { randomRun } from '../../support/random-run.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
-import { nodesNamedIn } from '#scenario/expectations.ts';
+import { nodesNamedIn } from '#scenario/expectations/expectations.ts';
 import { handText } from '#scenario/trace/text.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 
 const EXAM = 'protocol: paxos\nnames: [A, B, C, P1, P2]\nacceptors: [A, B, C]\n';

@@ -9,7 +9,7 @@ import { Exploration } from '#features/search/explore/explore-job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { exploreCommand } from '#features/search/cli/explore/options.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { createRandom } from '#util/random.ts';
 import { withNames } from '#util/names.ts';
 import { breadth } from '../../support/breadth.ts';

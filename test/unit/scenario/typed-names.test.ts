@@ -4,7 +4,7 @@ import { challenges } from '#protocols/challenges.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { givenKitOf, givenProtocols } from '#cluster/setup/given.ts';
 import { meantGoals } from '#features/teaching/challenge/values.ts';
 import { withNames } from '#util/names.ts';

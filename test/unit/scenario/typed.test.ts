@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseScenario, ScenarioError } from '#scenario/parse.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 const read = (rest: string, name = 'test.yaml') => parseScenario(`${head}${rest}`, name);

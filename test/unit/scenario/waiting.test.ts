@@ -3,7 +3,7 @@ import { runFileText } from '#cluster/run-file/run-file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { readCondition } from '#scenario/conditions.ts';
+import { readCondition } from '#scenario/expectations/conditions.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { timeText } from '#util/format.ts';
 import { openRunFile } from '#scenario/run-file.ts';

@@ -1,6 +1,6 @@
-import { comparisonStories } from '#scenario/comparison-stories.ts';
-import { clustersIn, parseComparison } from '#scenario/comparison.ts';
-import { exercises } from '#scenario/exercises.ts';
+import { comparisonStories } from '#scenario/comparisons/comparison-stories.ts';
+import { clustersIn, parseComparison } from '#scenario/comparisons/comparison.ts';
+import { exercises } from '#scenario/teaching/exercises.ts';
 import { library, libraryFile } from '#scenario/library.ts';
 import { experiments } from '#scenario/experiments.ts';
 

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { parseScenario, type ReadScenario } from '#scenario/parse.ts';
-import { withUntil } from '#scenario/trace.ts';
+import { withUntil } from '#scenario/trace/trace.ts';
 import { STDIO } from '#session/terminal/options/values.ts';
 import { interruptSignal, UNSEEN_MS } from '#session/terminal/command.ts';
 import { printWarnings, warnAboutYaml } from '#session/terminal/files/files.ts';

@@ -1,10 +1,10 @@
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { measureAlias, sweepColumns } from '../compare/columns.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
+import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
 import { lineOf, readScenarioSource, ScenarioError, type ReadScenario } from '#scenario/parse.ts';
 import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';
-import { clustersIn, type ReadComparison } from '#scenario/comparison.ts';
+import { clustersIn, type ReadComparison } from '#scenario/comparisons/comparison.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName } from '#util/spelling.ts';
@@ -12,7 +12,7 @@ import { gridOf, SweepError } from './grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from './limits.ts';
 import type { Sweep } from './sweep.ts';
 import { chosenClusters, type ClusterOverrides } from '../compare/clusters.ts';
-import { faultsCausedBy, remarksBeside } from '#scenario/idle-faults.ts';
+import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 
 interface Overrides extends ClusterOverrides {
   readonly vary?: SweepSpec['vary'] | null;

@@ -1,6 +1,6 @@
 import { parseDocument } from 'yaml';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import { comparisonText } from '#scenario/comparison-text.ts';
+import { comparisonText } from '#scenario/comparisons/comparison-text.ts';
 import type { SweepSpec } from '#scenario/sweep.ts';
 import type { SweepStart } from './sweep.ts';
 

@@ -7,7 +7,7 @@ import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes
 import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { ComparisonEdit, ClusterFrame, ComparisonStatus, ComparedCommandResult } from '../compare/live.ts';
-import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/compared.ts';
+import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/comparisons/compared.ts';
 import { deploymentShape } from '#cluster/setup/deployment.ts';
 import type { RepeatSummary } from '../compare/summary.ts';
 import { advanceSchema, clusterSchema, playbackSchema } from '#session/contract/schemas.ts';

@@ -3,7 +3,7 @@ import { inverseOf, noteEditOf, withEdit } from '#cluster/run-file/note-edit.ts'
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { StagePlaces } from '#cluster/run-file/stage.ts';
 import type { ComparedStart } from '../compare/run/cluster.ts';
-import { comparisonFileText, type ComparisonFile } from '#scenario/comparison-file.ts';
+import { comparisonFileText, type ComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import type { ComparisonStart } from '../compare/run/start.ts';
 import type { ComparisonEdit, ComparedCommandResult } from '../compare/live.ts';
 import type { ComparisonInfo, CompareOutput } from './compare-contract.ts';

@@ -1,11 +1,11 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
-import { isComparisonText, parseComparison } from '#scenario/comparison.ts';
+import { isComparisonText, parseComparison } from '#scenario/comparisons/comparison.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { isComparisonId } from '#session/files/comparison-journal.ts';
 import type { DocumentReader, DocumentOpener } from '#session/files/document-readers.ts';
 import { allStoryNames } from '#session/launch/stories.ts';
 import type { SourceFile } from '#session/run/run-start.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
+import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
 import { experimentIn } from '../sweep/read.ts';
 import type { ComparisonDeps, Comparisons } from './comparisons.ts';

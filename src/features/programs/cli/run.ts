@@ -13,7 +13,7 @@ import { printedNotices } from './notices.ts';
 import { programPlan } from './plan.ts';
 import { consentedLaunch } from './consent.ts';
 import { filesNamedBy } from '../processes/shell-command.ts';
-import { withUntil } from '#scenario/trace.ts';
+import { withUntil } from '#scenario/trace/trace.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
 import { printStderr } from '#session/terminal/program/stderr.ts';
 

@@ -2,7 +2,7 @@ import { readStored } from '#protocols/program/stored-text.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
-import { rerunScript } from '#scenario/rerun-script.ts';
+import { rerunScript } from '#scenario/writing/rerun-script.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
 
 /** @throws CommandError if the program has changed its workload, so that the run's requests no longer fit it */

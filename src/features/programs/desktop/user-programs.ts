@@ -22,7 +22,7 @@ import { rerunHeader, rerunTitle } from './rerun.ts';
 import { isUnbuilt } from '../go-lab/executable.ts';
 import { endsByHand } from '#scenario/trace/lines.ts';
 import { asSentences } from '#view/model/moment-text.ts';
-import { splitInstants } from '#scenario/rerun-script.ts';
+import { splitInstants } from '#scenario/writing/rerun-script.ts';
 import { momentText } from '#util/format.ts';
 import { StartFailure } from '../processes/probe.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';

@@ -7,8 +7,8 @@ import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { TRACE_STEPS_MAX, type RunOccurrence, type TraceStep, type WaitingMessage } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
-import { TRACE_SEED_DEFAULT } from '#scenario/trace.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
+import { TRACE_SEED_DEFAULT } from '#scenario/trace/trace.ts';
 import type { Finding } from '../job.ts';
 import { startFrom } from './replay-path.ts';
 

@@ -2,7 +2,7 @@ import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { mutantNamed } from '#protocols/kits.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import type { Finding, RunSize } from '../job.ts';
 import type { PropertyViolation } from '#protocols/kit/proofs/model.ts';
 import type { PathReplay } from './replay-path.ts';

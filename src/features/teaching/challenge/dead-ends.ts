@@ -10,7 +10,7 @@ import { RunMoment } from '#features/search/futures/moment.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { namer } from '#protocols/kit/trace.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import type { Expectation } from '#scenario/expectations.ts';
+import type { Expectation } from '#scenario/expectations/expectations.ts';
 import { sameJson } from '#util/json.ts';
 import type { SettingsTree } from './engines.ts';
 import type { ChallengeHeader } from './setup.ts';

@@ -6,9 +6,9 @@ import type { DatedExpectation, ExpectationState } from '#cluster/replay/timelin
 import { readerOf } from '#cluster/world/votes.ts';
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import type { Goal } from '#scenario/challenge.ts';
-import { expectedOf, type ExpectationJudge } from '#scenario/expect.ts';
-import { isAboutLinearizability, type Expectation } from '#scenario/expectations.ts';
+import type { Goal } from '#scenario/teaching/challenge.ts';
+import { expectedOf, type ExpectationJudge } from '#scenario/expectations/expect.ts';
+import { isAboutLinearizability, type Expectation } from '#scenario/expectations/expectations.ts';
 import { RunJudge, warningsOf } from '#scenario/judge/run-judge.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { latencyText, timeText } from '#util/format.ts';

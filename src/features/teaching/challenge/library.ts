@@ -1,7 +1,7 @@
 import { ENGINE_CHALLENGES } from '#protocols/kit/engine.ts';
 import { whyForbidden } from '#cluster/commands/moves.ts';
 import { challenges, formerPars, formerTasks, parProofs } from '#protocols/challenges.ts';
-import { CHALLENGE_SEED_DEFAULT } from '#scenario/challenge.ts';
+import { CHALLENGE_SEED_DEFAULT } from '#scenario/teaching/challenge.ts';
 import { networkChangeSchema } from '#scenario/file-commands.ts';
 import { parseScenario, readScenarioSource, scenarioIn, type ScenarioSource } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';

@@ -1,6 +1,6 @@
 /** The set-up that a handed-in scenario states. It is never played, but it tells what the file was made for. */
 import type { RunHeader } from '#cluster/setup/run.ts';
-import { CHALLENGE_SEED_DEFAULT } from '#scenario/challenge.ts';
+import { CHALLENGE_SEED_DEFAULT } from '#scenario/teaching/challenge.ts';
 import { readScenarioSource, scenarioIn } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { sameJson } from '#util/json.ts';

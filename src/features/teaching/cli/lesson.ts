@@ -1,9 +1,9 @@
 import { commandText } from '#view/text/command-text.ts';
 import { rehearse, type RehearsedStep } from '../lesson/rehearsal.ts';
 import { ScenarioError } from '#scenario/parse.ts';
-import { endingOf, type LessonEnding } from '#scenario/lesson-ending.ts';
+import { endingOf, type LessonEnding } from '#scenario/teaching/lesson-ending.ts';
 import type { Scenario } from '#scenario/schema.ts';
-import type { LessonStep } from '#scenario/steps.ts';
+import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
 import { EXIT_BROKEN, EXIT_OK } from '#session/launch/exit-codes.ts';
 import { strictExitCode } from '#session/terminal/run/conclude.ts';

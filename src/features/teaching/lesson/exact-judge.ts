@@ -8,7 +8,7 @@ import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import type { PaperDifference } from '#protocols/kit/proofs/exact.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
-import type { ExactExpectation, ExactSubject, NamedOutcome } from '#scenario/exact-expectations.ts';
+import type { ExactExpectation, ExactSubject, NamedOutcome } from '#scenario/expectations/exact-expectations.ts';
 import { closestName } from '#util/spelling.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';

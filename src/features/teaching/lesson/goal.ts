@@ -11,9 +11,9 @@ import { isClient, nameOf, type AnyProtocol, type NodeId } from '#protocols/kit/
 import { latestVotersOf } from '#protocols/kit/votes/log-votes.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { faceOf } from '#protocols/kits.ts';
-import type { Occurrence } from '#scenario/conditions.ts';
-import { ExpectationJudge } from '#scenario/expect.ts';
-import type { Expectation } from '#scenario/expectations.ts';
+import type { Occurrence } from '#scenario/expectations/conditions.ts';
+import { ExpectationJudge } from '#scenario/expectations/expect.ts';
+import type { Expectation } from '#scenario/expectations/expectations.ts';
 import { capital } from '#util/format.ts';
 import { withNames } from '#util/names.ts';
 import { quotedGoal } from '../challenge/verdict.ts';

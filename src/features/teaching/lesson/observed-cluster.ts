@@ -5,7 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { Observer } from '#cluster/script/conditions.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
-import type { Occurrence } from '#scenario/conditions.ts';
+import type { Occurrence } from '#scenario/expectations/conditions.ts';
 import type { RunPosition } from './position.ts';
 
 export class ObservedCluster {

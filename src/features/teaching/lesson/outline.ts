@@ -1,4 +1,4 @@
-import type { LessonStep } from '#scenario/steps.ts';
+import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 import { hashText } from '#util/random.ts';
 import type { StepOutline } from './view.ts';
 

@@ -5,7 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { reachOfAny } from '#protocols/kit/given.ts';
 import { idOf, ProtocolError } from '#protocols/kit/protocol.ts';
 import type { Reachability } from '#protocols/kit/reachability.ts';
-import type { ExactSubject } from '#scenario/exact-expectations.ts';
+import type { ExactSubject } from '#scenario/expectations/exact-expectations.ts';
 
 export function supposedReach(
   header: RunHeader,

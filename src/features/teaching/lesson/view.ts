@@ -1,5 +1,5 @@
 import type { Command } from '#cluster/commands/commands.ts';
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 
 /** Why an action or an open task is not done. */
 export interface Shortfall {

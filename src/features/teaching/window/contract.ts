@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { RUN_FILE_BYTES_MAX } from '#cluster/run-file/size.ts';
-import type { LessonEnding } from '#scenario/lesson-ending.ts';
+import type { LessonEnding } from '#scenario/teaching/lesson-ending.ts';
 import type { StepView } from '../lesson/view.ts';
 import type { Diagnosis } from '../practice/diagnosis.ts';
 import { progressSchema, type SavedProgress } from './progress.ts';

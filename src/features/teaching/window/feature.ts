@@ -2,7 +2,7 @@ import type { Handlers } from '#session/contract/channels.ts';
 import type { WindowCore, WindowFeature } from '#session/window-feature.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { practiceKits } from '#protocols/practice.ts';
-import { exercises, exerciseTexts } from '#scenario/exercises.ts';
+import { exercises, exerciseTexts } from '#scenario/teaching/exercises.ts';
 import { BestSolutions } from './best-solutions.ts';
 import { Challenges } from './challenges.ts';
 import type { learnRequests, LearnResults } from './contract.ts';

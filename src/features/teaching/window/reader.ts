@@ -1,4 +1,4 @@
-import { endingOf } from '#scenario/lesson-ending.ts';
+import { endingOf } from '#scenario/teaching/lesson-ending.ts';
 import type { DocumentReader } from '#session/files/document-readers.ts';
 import { addsMoves, challengeWarnings } from '../challenge/slips.ts';
 import { rehearse } from '../lesson/rehearsal.ts';

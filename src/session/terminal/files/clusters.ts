@@ -1,6 +1,6 @@
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
+import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { matchName } from '#util/spelling.ts';
 import { UsageError } from '../options/values.ts';
 import { inputName, readInput } from './input.ts';

@@ -1,5 +1,5 @@
 /** The input of `synod why` and `synod export`: a saved run, or a scenario that is played first. */
-import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { placeOfStep } from '#cluster/world/place.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';

@@ -9,7 +9,7 @@ import { EXACT_ENGINES, type RunHeader } from '#cluster/setup/run.ts';
 import { journalOrigin, type JournalOrigin } from '#session/jobs/job-journal.ts';
 import { systemCode } from '#util/system/system-errors.ts';
 import { ENGINE_EXACT_CONDITIONS, ENGINE_VERSION, ENGINE_PRESETS } from '#protocols/kit/engine.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { Refusal } from '#util/refusal.ts';
 import { warn } from '../output.ts';
 import type { Shard } from './options.ts';

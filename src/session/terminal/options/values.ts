@@ -2,7 +2,7 @@ import { parseDocument } from 'yaml';
 import { noFileText, localPathOf } from '#session/files/file-address.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { timeUs } from '#scenario/quantity.ts';
-import { respell } from '#scenario/respell.ts';
+import { respell } from '#scenario/yaml/respell.ts';
 import { isPlain, type Plain } from '#scenario/units.ts';
 import { Refusal } from '#util/refusal.ts';
 import { ambiguity, didYouMean, matchName, parseCount, parseDecimal } from '#util/spelling.ts';

@@ -9,7 +9,7 @@ import { defaultRun } from '#scenario/default-run.ts';
 import type { ParsedRunOptions } from './definition.ts';
 import { UsageError } from '../options/values.ts';
 import { kebabCase } from '#util/spelling.ts';
-import { remarksBeside } from '#scenario/idle-faults.ts';
+import { remarksBeside } from '#scenario/warnings/idle-faults.ts';
 
 export function plainRun(header: RunHeader): ScenarioRun {
   return { title: '', header, until: null, expected: null, remarks: [], notes: [] };

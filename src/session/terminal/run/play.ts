@@ -1,4 +1,4 @@
-import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { join } from 'node:path';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import type { ScenarioRun } from '#scenario/start.ts';

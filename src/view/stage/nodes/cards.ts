@@ -30,7 +30,7 @@ import { namedText } from '#protocols/kit/named-text.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from '#util/format.ts';
-import type { Hidden } from '#scenario/step-show.ts';
+import type { Hidden } from '#scenario/teaching/step-show.ts';
 import { introducedCard } from '../introduced.ts';
 
 export type { NodeCard };

@@ -9,7 +9,7 @@ import { termOf } from '../../model/leader.ts';
 import { slotOf } from '../../model/slots.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { isAborted } from '../../model/words.ts';
-import type { Hidden } from '#scenario/step-show.ts';
+import type { Hidden } from '#scenario/teaching/step-show.ts';
 
 export interface Disc {
   readonly state: 'neutral' | 'ring' | 'filled';

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { comparisonStories } from '#scenario/comparison-stories.ts';
+import { comparisonStories } from '#scenario/comparisons/comparison-stories.ts';
 import { experiments } from '#scenario/experiments.ts';
 import { summaries } from '#protocols/summaries.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import ComparisonLayer from '#renderer/features/experiments/ComparisonLayer.vue';
 import OpenDialog from '#renderer/dialogs/OpenDialog.vue';
-import { exerciseTexts } from '#scenario/exercises.ts';
+import { exerciseTexts } from '#scenario/teaching/exercises.ts';
 import { library, storyNames } from '#scenario/library.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { clear, one, press, scene, settled, show, type TestScene } from '../../support/mounting.ts';

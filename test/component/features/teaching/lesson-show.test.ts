@@ -6,7 +6,7 @@ import App from '#renderer/App.vue';
 import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
 import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
-import { showables, type Showable } from '#scenario/step-show.ts';
+import { showables, type Showable } from '#scenario/teaching/step-show.ts';
 import { sample } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { advanceClock, one, play, press, scene, settled, show, type TestScene } from '../../support/mounting.ts';

@@ -1,8 +1,8 @@
 /** Plays a run, and holds the summary and its expectations against the references. */
 import { isDeepStrictEqual } from 'node:util';
 import { RunReport } from '#session/terminal/run/report.ts';
-import { expectedOf } from '#scenario/expect.ts';
-import { readExpectation } from '#scenario/expectations.ts';
+import { expectedOf } from '#scenario/expectations/expect.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { createRandom } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { LOG_START } from '#test/support/events.ts';

@@ -6,7 +6,7 @@ import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { groupBy } from '#util/group-by.ts';
 import { valueInk } from '#view/picture/inks.ts';
 import { defaultRun } from '#scenario/default-run.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { breadth } from '#test/support/breadth.ts';

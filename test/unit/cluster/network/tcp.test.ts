@@ -6,7 +6,7 @@ import { assertStream, createStream, WAITING_MAX } from '#cluster/network/tcp/st
 import { TcpTransport } from '#cluster/network/tcp/tcp-transport.ts';
 import type { TcpRules } from '#cluster/network/tcp/rules.ts';
 import { TwoChannelTransport } from '#cluster/network/tcp/two-channels.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { repeatWarnings } from '#features/experiments/cli/compare/report.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { runScenario } from '../../../../src/index.ts';
 import { inProcess } from '#test/released/in-process.ts';
 import { jsonLines } from '#test/released/released.ts';

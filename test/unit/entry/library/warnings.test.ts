@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { checkHistory, runScenario, startCluster } from '../../../../src/index.ts';
-import { warningsBeforeRun } from '#scenario/expectations.ts';
+import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { HistoryRecorder } from '#cluster/checks/linearizability/history.ts';

@@ -6,8 +6,8 @@ import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { uncheckedReports } from '#protocols/program/checks/unchecked.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
-import { ExpectationJudge, expectedOf } from '#scenario/expect.ts';
-import { readExpectation } from '#scenario/expectations.ts';
+import { ExpectationJudge, expectedOf } from '#scenario/expectations/expect.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { memoryPrograms } from '#test/support/memory-programs.ts';
 

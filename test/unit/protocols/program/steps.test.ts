@@ -5,10 +5,10 @@ import { FORMS } from '#scenario/trace/grammar/forms.ts';
 import { libraryText } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { memoryPrograms, primaryCopy } from '../../../support/memory-programs.ts';
 import { playProgram, startFor, wrappedPaxos } from '../../../support/program-trace.ts';
-import { splitInstants } from '#scenario/rerun-script.ts';
+import { splitInstants } from '#scenario/writing/rerun-script.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 

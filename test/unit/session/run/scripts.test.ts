@@ -9,8 +9,8 @@ import { createHeader } from '#cluster/setup/run.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { readExpectation } from '#scenario/expectations.ts';
-import { expectedOf } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
+import { expectedOf } from '#scenario/expectations/expect.ts';
 import { testService, type TestCluster } from '../cluster.ts';
 
 const SECOND = 1_000_000;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { protocolGlossaries } from '#protocols/glossaries.ts';
 import { slotWord } from '#protocols/kit/face/face.ts';
 import { allKits, faceOf, protocolNamed } from '#protocols/kits.ts';
-import type { Showable } from '#scenario/step-show.ts';
+import type { Showable } from '#scenario/teaching/step-show.ts';
 import { commonEntries, glossaryEntries, introducedEntries, lookUp, ownEntries } from '#view/glossary/glossary.ts';
 import { stageMarks } from '#view/glossary/stage-marks.ts';
 import { termsIn } from '#view/glossary/terms-in-text.ts';

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
-import { parseComparisonFile } from '#scenario/comparison-file.ts';
+import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import {
   reseeded,
   comparisonStartOf,
@@ -13,7 +13,7 @@ import { sorted } from '#features/experiments/compare/columns.ts';
 import { tableSvg } from '#features/experiments/compare/table.ts';
 import { fileName } from '#util/system/file-name.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';

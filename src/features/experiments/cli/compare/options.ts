@@ -1,4 +1,4 @@
-import { comparisonStories } from '#scenario/comparison-stories.ts';
+import { comparisonStories } from '#scenario/comparisons/comparison-stories.ts';
 import { columnNamed, measureAlias, savedColumns } from '#features/experiments/compare/columns.ts';
 import { SEEDS_MAX } from '#scenario/sweep.ts';
 import { choice, count, duration, folder, path, UsageError } from '#session/terminal/options/values.ts';

@@ -12,7 +12,7 @@ import { InlineCluster, type ClusterCheckpoint, type InlineOptions } from '#clus
 import { replayTo } from '#cluster/inline/replay.ts';
 import { SlotHistorian, type SlotHistory } from '#cluster/replay/slot-history.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { Expected } from '#scenario/expect.ts';
+import type { Expected } from '#scenario/expectations/expect.ts';
 import { countUpTo } from '#util/bisect.ts';
 import type { Measured } from '../measured.ts';
 import { Measures } from '../measures.ts';

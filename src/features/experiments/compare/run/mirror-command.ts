@@ -2,7 +2,7 @@ import { CommandError } from '#cluster/commands/command-error.ts';
 import { commandSchema, type Command, type CommandType } from '#cluster/commands/commands.ts';
 import type { Groups } from '#cluster/network/topology.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { commandFor } from '#scenario/translate.ts';
+import { commandFor } from '#scenario/comparisons/translate.ts';
 import { lastCrashedLeader, leaderFault, journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import { namesLeader } from '#cluster/script/leader-placeholder.ts';
 import type { Run } from '#cluster/setup/run.ts';

@@ -1,15 +1,15 @@
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { Run } from '#cluster/setup/run.ts';
-import type { ReadComparison } from '#scenario/comparison.ts';
+import type { ReadComparison } from '#scenario/comparisons/comparison.ts';
 import { expectedOfSession } from '#scenario/run-file.ts';
 import { isHandCommand } from '#cluster/commands/commands.ts';
 import { Refusal } from '#util/refusal.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import type { SweepSpec } from '#scenario/sweep.ts';
 import type { ComparedStart } from './cluster.ts';
-import type { ComparisonFile } from '#scenario/comparison-file.ts';
+import type { ComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
-import { faultsCausedBy, remarksBeside } from '#scenario/idle-faults.ts';
+import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 
 export interface ComparisonStart {
   readonly title: string;

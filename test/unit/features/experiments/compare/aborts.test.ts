@@ -14,7 +14,7 @@ import { SweepResults } from '#features/experiments/sweep/results.ts';
 import { notesOf } from '#features/experiments/sweep/text.ts';
 import { leaderTimelineOf } from '#renderer/features/experiments/leader-timeline.ts';
 import { tableCell } from '#renderer/features/experiments/table.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const S = 1_000_000;

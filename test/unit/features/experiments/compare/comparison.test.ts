@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { outcome } from '#test/support/scenarios.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { parseScenario, ScenarioError } from '#scenario/parse.ts';
 
 const head = 'synod: 1\ntitle: Test\n';

@@ -6,7 +6,7 @@ import { measureRun, repeatSeed } from '#features/experiments/compare/run/repeat
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { summariseRepeats } from '#features/experiments/compare/summary.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { clustersIn } from '#scenario/comparison.ts';
+import { clustersIn } from '#scenario/comparisons/comparison.ts';
 
 const startsOf = (rest: string) =>
   comparisonStartOf(clustersIn(`synod: 1\ntitle: T\nnodes: 3\n${rest}\n`, 'a.yaml'), null, 1).starts;

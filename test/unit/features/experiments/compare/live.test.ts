@@ -8,8 +8,8 @@ import { LiveComparison } from '#features/experiments/compare/run/live-compariso
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { comparisonText } from '#scenario/comparison-text.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { comparisonText } from '#scenario/comparisons/comparison-text.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 
 const names = ['paxos', 'raft', 'multipaxos'];
 const starts = names.map((name) => ({

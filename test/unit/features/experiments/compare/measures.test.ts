@@ -7,7 +7,7 @@ import { ComparedCluster, type ComparedStart } from '#features/experiments/compa
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { repeatPlan, repeatSeed } from '#features/experiments/compare/run/repeat.ts';
 import { spreadsOf } from '#features/experiments/compare/spread.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { eventsOf } from '#test/support/events.ts';
 
 const comparison = comparisonStartOf(

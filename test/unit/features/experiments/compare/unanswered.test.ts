@@ -7,7 +7,7 @@ import { repeatSeed } from '#features/experiments/compare/run/repeat.ts';
 import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
 import { summariseRepeats } from '#features/experiments/compare/summary.ts';
 import { tableCsv } from '#features/experiments/compare/table.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 
 const S = 1_000_000;
 const PROPOSAL = { at: '0 s', type: 'propose', node: 'n1', value: 'red' };

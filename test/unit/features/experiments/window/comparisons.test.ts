@@ -10,7 +10,7 @@ import { comparisonStartOf, type ComparisonStart } from '#features/experiments/c
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocols } from '#protocols/kits.ts';
 import { sweepIn } from '#features/experiments/sweep/read.ts';
-import { parseComparison } from '#scenario/comparison.ts';
+import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { Comparisons, type ComparisonDeps } from '#features/experiments/window/comparisons.ts';
 import type { RunToLoad } from '#session/run/run-start.ts';
 import type { MainProblem } from '#session/contract/contract.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runFileText } from '#cluster/run-file/run-file.ts';
 import { challenges } from '#protocols/challenges.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { gradeFile } from '#features/teaching/challenge/grade-file.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';

@@ -4,7 +4,7 @@ import { mutantOf } from '#view/text/checks.ts';
 import { revealFlaw } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { mutantsOf } from '#protocols/kits.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -3,7 +3,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 
 const scenario = (protocol: string, change: string, config = 'load: { pause: 70 ms, keys: 3, plain: true }') => `
 synod: 1

@@ -12,7 +12,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzProfileOf } from '#protocols/proofs.ts';
 import { scenarioJsonSchema } from '#scenario/json-schema.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { createRandom } from '#util/random.ts';
 import { sections } from '#test/manual/sections.ts';
 import { ENGINE_4 } from '#test/released/released.ts';

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { NO_BALLOT } from '#protocols/paxos-family/ballot.ts';
 import { paxos } from '#protocols/paxos/machine/paxos.ts';
 import { defaultRun } from '#scenario/default-run.ts';
-import { toScenario } from '#scenario/to-scenario.ts';
+import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { headerWith } from '#test/support/trace.ts';
 

@@ -6,8 +6,8 @@ import { ProgramJudge } from '#session/terminal/program/outcome.ts';
 import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
 import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
 import { NOT_LINEARIZABLE, RunJudge } from '#scenario/judge/run-judge.ts';
-import { readExpectation } from '#scenario/expectations.ts';
-import { expectedOf } from '#scenario/expect.ts';
+import { readExpectation } from '#scenario/expectations/expectations.ts';
+import { expectedOf } from '#scenario/expectations/expect.ts';
 import { protocolOf } from '#protocols/kits.ts';
 
 function judged(program: MemoryProgram, seconds: number, callsMax = Infinity) {

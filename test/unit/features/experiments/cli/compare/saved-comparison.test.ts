@@ -8,7 +8,7 @@ import { compareCommand } from '#features/experiments/cli/compare/options.ts';
 import { replayCommand } from '#entry/cli/replay/options.ts';
 import { replay } from '#entry/cli/replay/replay.ts';
 import { createHeader } from '#cluster/setup/run.ts';
-import { comparisonFileText } from '#scenario/comparison-file.ts';
+import { comparisonFileText } from '#scenario/comparisons/comparison-file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 

@@ -3,8 +3,8 @@ import { givenReach, givenRecords } from '#cluster/setup/given.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { writtenIndex, type Scenario } from './schema.ts';
-import { scenarioRun } from './start.ts';
+import { writtenIndex, type Scenario } from '../schema.ts';
+import { scenarioRun } from '../start.ts';
 
 type GivenRemark = { path: PropertyKey[]; message: string };
 

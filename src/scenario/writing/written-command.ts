@@ -7,7 +7,7 @@ import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { isOneNode, type LinkEnd, type LinkEnds } from '#cluster/network/link-ends.ts';
 import { isRole } from '#cluster/commands/leader.ts';
 import { timeText } from '#util/format.ts';
-import { inUnits } from './units.ts';
+import { inUnits } from '../units.ts';
 
 export type ScenarioFields = { readonly [key: string]: unknown };
 

@@ -4,7 +4,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { readGoal, type Goal } from './challenge.ts';
-import { ConditionError } from './conditions.ts';
+import { ConditionError } from '../expectations/conditions.ts';
 
 /** Whether the challenge opens By hand, ends before a packet could arrive by itself, and has no goal that needs time. */
 export function isByHandOnly({ challenge, script = [], network, protocol, nodes, clients, names }: RunHeader): boolean {

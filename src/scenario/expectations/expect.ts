@@ -13,13 +13,13 @@ import type { ObservedRun, ObserverState } from '#cluster/script/observer-state.
 import { checksNotRun } from '#cluster/checks/not-run.ts';
 import { whyNotEvaluated } from './evaluated.ts';
 import { isAboutLinearizability, type Expectation, type ExpectationSubject } from './expectations.ts';
-import { Evidence, type EvidenceState } from './judge/evidence.ts';
-import { HistoryJudge } from './judge/history-verdict.ts';
+import { Evidence, type EvidenceState } from '../judge/evidence.ts';
+import { HistoryJudge } from '../judge/history-verdict.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from '#util/format.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
-import { stepsToEnd, withProposedWrites } from './trace.ts';
-import { isAboutValues, strayHint, unplacedValues } from './stray-proposal.ts';
+import { stepsToEnd, withProposedWrites } from '../trace/trace.ts';
+import { isAboutValues, strayHint, unplacedValues } from '../warnings/stray-proposal.ts';
 
 export interface Expected {
   readonly list: readonly Expectation[];

@@ -2,10 +2,10 @@
 import { hasDoubtfulNumbers, numberDoubt } from '#cluster/setup/names.ts';
 import { faceOf, protocols } from '#protocols/kits.ts';
 import { lazy } from '#util/lazy.ts';
-import { mapConfigNodes, mapFields } from './config-nodes.ts';
-import { votesForNodes, namesAtStart, namesIn, NESTING_FIELDS, NODE_FIELDS } from './names.ts';
-import type { StepRemark } from './trace.ts';
-import { isPlain, type Plain } from './units.ts';
+import { mapConfigNodes, mapFields } from '../config-nodes.ts';
+import { votesForNodes, namesAtStart, namesIn, NESTING_FIELDS, NODE_FIELDS } from '../names.ts';
+import type { StepRemark } from '../trace/trace.ts';
+import { isPlain, type Plain } from '../units.ts';
 
 type Path = readonly PropertyKey[];
 

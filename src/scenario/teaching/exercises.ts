@@ -1,7 +1,7 @@
 import { challenges } from '#protocols/challenges.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
-import { libraryFile, type LibraryEntry } from './library.ts';
-import { parseScenario } from './parse.ts';
+import { libraryFile, type LibraryEntry } from '../library.ts';
+import { parseScenario } from '../parse.ts';
 
 type ExerciseKind = 'lesson' | 'challenge';
 type ExerciseTexts = { readonly [name: string]: string };

@@ -3,7 +3,7 @@ import { isMap, isScalar, isSeq } from 'yaml';
 import { protocols } from '#protocols/kits.ts';
 import { program } from '#protocols/program/machine.ts';
 import { matchName } from '#util/spelling.ts';
-import { canonicalJsonSchema } from './json-schema.ts';
+import { canonicalJsonSchema } from '../json-schema.ts';
 import type { SchemaShape } from './shorthands.ts';
 
 let cached: SchemaShape | undefined;

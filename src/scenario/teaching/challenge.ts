@@ -1,9 +1,9 @@
 import * as z from 'zod';
 import { challengeFields, type Challenge } from '#cluster/run-file/challenge.ts';
 import { readerOf } from '#cluster/world/votes.ts';
-import { ConditionError, type ConditionVocabulary } from './conditions.ts';
-import { whyNotEvaluated } from './evaluated.ts';
-import { readExpectation, type Expectation } from './expectations.ts';
+import { ConditionError, type ConditionVocabulary } from '../expectations/conditions.ts';
+import { whyNotEvaluated } from '../expectations/evaluated.ts';
+import { readExpectation, type Expectation } from '../expectations/expectations.ts';
 
 /** The seed of a challenge that names none. It is fixed, because every player must get the same run. */
 export const CHALLENGE_SEED_DEFAULT = 1;

@@ -4,8 +4,8 @@
  */
 import { actorNamed, CLIENT_FIRST, isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
-import { namesIn } from './names.ts';
-import { isPlain, type Plain } from './units.ts';
+import { namesIn } from '../names.ts';
+import { isPlain, type Plain } from '../units.ts';
 
 const KEY = 'x';
 

@@ -10,8 +10,8 @@ import { RUN_FILE_BYTES_MAX, tooLargeText } from '#cluster/run-file/size.ts';
 import { ABOUT_MAX, appSchema, RUN_COMMANDS_MAX, titleSchema, versionSchema } from '#cluster/run-file/schema.ts';
 import { COMPARISON_FORMAT, newerVersionText } from '#cluster/run-file/versions.ts';
 import { COMPARED_MAX, COMPARED_MIN } from './compared.ts';
-import { TIME_MAX_US } from './quantity.ts';
-import { sweepSchema, type SweepSpec } from './sweep.ts';
+import { TIME_MAX_US } from '../quantity.ts';
+import { sweepSchema, type SweepSpec } from '../sweep.ts';
 import { Refusal } from '#util/refusal.ts';
 
 export interface ComparisonFile {

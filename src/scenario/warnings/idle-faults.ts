@@ -10,9 +10,9 @@ import { PROBLEMS_MAX } from '#cluster/run-file/error.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { groupBy } from '#util/group-by.ts';
-import { writtenIndex, type Scenario } from './schema.ts';
-import type { LessonStep } from './steps.ts';
-import { expandFaultShorthands, inUnits, isPlain, type Plain } from './units.ts';
+import { writtenIndex, type Scenario } from '../schema.ts';
+import type { LessonStep } from '../teaching/lesson-steps.ts';
+import { expandFaultShorthands, inUnits, isPlain, type Plain } from '../units.ts';
 
 type Path = readonly PropertyKey[];
 

@@ -4,8 +4,8 @@ import type { Written } from '#cluster/run-file/written.ts';
 import type { Run } from '#cluster/setup/run.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
-import { endOfScript } from './trace/lines.ts';
-import { readHandText } from './trace/text.ts';
+import { endOfScript } from '../trace/lines.ts';
+import { readHandText } from '../trace/text.ts';
 
 /** @param written has the lines that the earlier program could not play, and the edited one may */
 export function rerunScript(run: Run, { unplayed }: Written = {}): ScriptedCommand[] {

@@ -5,16 +5,16 @@ import { foundersOf } from '#cluster/setup/deployment.ts';
 import { actorNamed } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolOf } from '#protocols/kits.ts';
 import { matchName } from '#util/spelling.ts';
-import { namesAtStart, namesIn } from './names.ts';
-import { ConditionError, readCondition, type Occurrence } from './conditions.ts';
-import { looksExact, readExactExpectation, type ExactExpectation } from './exact-expectations.ts';
-import { readExpectation, type Expectation } from './expectations.ts';
-import { checkExecutable, checkNodes, commandsOf } from './file-commands.ts';
-import { timeUs } from './quantity.ts';
-import { indicesOf, nodesOf, type Scenario } from './schema.ts';
-import { windowParts, type WrittenStep } from './step-schema.ts';
+import { namesAtStart, namesIn } from '../names.ts';
+import { ConditionError, readCondition, type Occurrence } from '../expectations/conditions.ts';
+import { looksExact, readExactExpectation, type ExactExpectation } from '../expectations/exact-expectations.ts';
+import { readExpectation, type Expectation } from '../expectations/expectations.ts';
+import { checkExecutable, checkNodes, commandsOf } from '../file-commands.ts';
+import { timeUs } from '../quantity.ts';
+import { indicesOf, nodesOf, type Scenario } from '../schema.ts';
+import { windowParts, type WrittenStep } from './lesson-step-schema.ts';
 import { hiddenBy, hiddenControl, hiddenHolder, type Showable } from './step-show.ts';
-import type { Plain } from './units.ts';
+import type { Plain } from '../units.ts';
 
 const SENTENCES_MAX = 3;
 /** Top-level fields that a lesson rejects, because they would never be evaluated there. They belong in a step. */

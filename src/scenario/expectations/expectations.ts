@@ -14,7 +14,7 @@ import {
 } from './conditions.ts';
 import type { Occurrence, ConditionVocabulary } from './conditions.ts';
 import { looksExact } from './exact-expectations.ts';
-import { TIME_MAX_US, timeUs } from './quantity.ts';
+import { TIME_MAX_US, timeUs } from '../quantity.ts';
 import { ambiguity } from '#util/spelling.ts';
 import type { PlacedRemark } from '#cluster/run-file/error.ts';
 

@@ -2,10 +2,10 @@
 import { isKeyword } from '#cluster/step-syntax/vocabulary.ts';
 import { wordsOf } from '#cluster/step-syntax/words.ts';
 import { hidesIds } from '#cluster/setup/names.ts';
-import { STEP_LENGTH_MAX } from './trace/read-step.ts';
+import { STEP_LENGTH_MAX } from './read-step.ts';
 import { actorNamed, idOf, NODES_MAX } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
-import { isPlain, type Plain } from './units.ts';
+import { isPlain, type Plain } from '../units.ts';
 
 const ADDS = /(?:\bto add|\S adds) (?:(?:server|node|replica) )?(\p{L}[\p{L}\p{N}\p{M}_′'-]*|\d+)(?: to the \w+)?$/iu;
 

@@ -2,7 +2,7 @@
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
-import type { ExpectationSubject } from './expectations.ts';
+import type { ExpectationSubject } from '../expectations/expectations.ts';
 
 /** Returns the values of the proposals that name no slot; `null` for one that names no value either. */
 export function unplacedValues(script: readonly ScriptedCommand[] = []): (string | null)[] {

@@ -1,8 +1,8 @@
-/** The shape of a lesson's steps. steps.ts checks them against the cluster that each one runs on. */
+/** The shape of a lesson's steps. lesson-steps.ts checks them against the cluster that each one runs on. */
 import * as z from 'zod';
-import { CONDITION_LENGTH_MAX } from './conditions.ts';
-import { fileCommandSchema } from './file-commands.ts';
-import { timeSchema } from './quantity.ts';
+import { CONDITION_LENGTH_MAX } from '../expectations/conditions.ts';
+import { fileCommandSchema } from '../file-commands.ts';
+import { timeSchema } from '../quantity.ts';
 
 const STEPS_MAX = 100;
 

@@ -1,7 +1,7 @@
 /** The field `trace`: steps that a run plays By hand at time 0, before anything else happens (docs/guide/trace.md). */
 import * as z from 'zod';
 import type { Command, JournalEntry } from '#cluster/commands/commands.ts';
-import { isBlank, readTrace, type StepScope } from './trace/read-step.ts';
+import { isBlank, readTrace, type StepScope } from './read-step.ts';
 import type { ScriptedCommand, TimedCommand } from '#cluster/script/scripted.ts';
 import { operationFor } from '#cluster/by-hand/plan-step.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
@@ -9,8 +9,8 @@ import { kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import { isOperationText } from '#protocols/log-service/text.ts';
-import type { FileCommand } from './file-commands.ts';
-import type { Expectation } from './expectations.ts';
+import type { FileCommand } from '../file-commands.ts';
+import type { Expectation } from '../expectations/expectations.ts';
 import { actorNamed } from '#protocols/kit/protocol.ts';
 import { matchName } from '#util/spelling.ts';
 import { TRACE_STEPS_MAX, type TraceStep } from '#protocols/kit/trace.ts';

@@ -10,7 +10,7 @@ import { validNamesText } from '#util/listed.ts';
 import { pluralOf } from '#util/plural.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName } from '#util/spelling.ts';
-import { conditionWithIds } from './names.ts';
+import { conditionWithIds } from '../names.ts';
 
 export const CONDITION_LENGTH_MAX = 200;
 

@@ -13,9 +13,9 @@ import { programOf } from '#protocols/program/config.ts';
 import type { RunNote } from '#cluster/run-file/notes.ts';
 import type { Written } from '#cluster/run-file/written.ts';
 import type { Run, RunHeader } from '#cluster/setup/run.ts';
-import { withoutBareNodes } from './bare-nodes.ts';
-import { writeComments } from './trace/comments.ts';
-import { savedLines } from './trace/saved.ts';
+import { withoutBareNodes } from '../warnings/bare-nodes.ts';
+import { writeComments } from '../trace/comments.ts';
+import { savedLines } from '../trace/saved.ts';
 import {
   clientInUnits,
   networkInUnits,
@@ -25,18 +25,18 @@ import {
   written,
   type ScenarioFields,
 } from './written-command.ts';
-import { namesIn, withNamedNodes } from './names.ts';
+import { namesIn, withNamedNodes } from '../names.ts';
 import { timeText } from '#util/format.ts';
-import { SCENARIO_COMMANDS_MAX } from './schema.ts';
-import { traceIn } from './trace.ts';
-import { tracePrinter } from './trace/trace-printer.ts';
+import { SCENARIO_COMMANDS_MAX } from '../schema.ts';
+import { traceIn } from '../trace/trace.ts';
+import { tracePrinter } from '../trace/trace-printer.ts';
 import { foundersOf } from '#cluster/setup/deployment.ts';
 import { REGION_NETWORK } from '#cluster/network/region-presets.ts';
-import { writtenDeployment } from './regions.ts';
+import { writtenDeployment } from '../regions.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import { applyPresets, presetChoiceOf } from '#cluster/setup/presets.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
-import { writtenPlace } from './notes.ts';
+import { writtenPlace } from '../notes.ts';
 
 interface ScenarioNotes {
   /** 1 to 120 characters. */

@@ -3,7 +3,7 @@ import { protocols } from '#protocols/kits.ts';
 import { timerNames } from '#cluster/setup/timer-presets.ts';
 import { systemNamed, systemNames } from '#protocols/systems.ts';
 import { transports } from '#cluster/setup/deployment.ts';
-import { nativeSchema } from './native.ts';
+import { nativeSchema } from '../native.ts';
 
 export const COMPARED_MIN = 1;
 export const COMPARED_MAX = 4;

@@ -1,6 +1,6 @@
 /** Recovers a scenario's source text where YAML altered it, for text fields and error messages. */
 import { isCollection, isMap, isScalar, isSeq, visit, type Document, type Pair, type Scalar, type YAMLMap } from 'yaml';
-import { isPlain } from './units.ts';
+import { isPlain } from '../units.ts';
 import { mismatchText, type Mismatch } from '#util/field-error.ts';
 import { ambiguity } from '#util/spelling.ts';
 

@@ -15,9 +15,9 @@ import {
   scenarioIn,
   type ReadScenario,
   type ScenarioSource,
-} from './parse.ts';
+} from '../parse.ts';
 import { translateShared } from './translate.ts';
-import type { Plain } from './units.ts';
+import type { Plain } from '../units.ts';
 import { systemNamed } from '#protocols/systems.ts';
 import type { Presets } from '#cluster/setup/deployment.ts';
 

@@ -5,9 +5,9 @@ import { idOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { sameJson } from '#util/json.ts';
 import { titlesOf } from './comparison.ts';
-import { toScenario } from './to-scenario.ts';
+import { toScenario } from '../writing/to-scenario.ts';
 import { commandFor } from './translate.ts';
-import type { Plain } from './units.ts';
+import type { Plain } from '../units.ts';
 
 interface TitledRun {
   readonly title: string;
