@@ -5,7 +5,7 @@ import type { PacketAction } from '#cluster/commands/commands.ts';
 import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isClient, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { isBlocked } from '#view/model/links.ts';
+import { isBlocked } from '#view/model/network/links.ts';
 import type { RunStore } from '../stores/run.ts';
 import type { Action } from './action.ts';
 

@@ -6,7 +6,7 @@ import { unpartitioned, type Groups } from '#cluster/network/topology.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { companionsOf } from '#protocols/program/names.ts';
-import { commandsBetween, inStepSizes, movedTo, topologyWith } from '#view/model/island-moves.ts';
+import { commandsBetween, inStepSizes, movedTo, topologyWith } from '#view/model/network/island-moves.ts';
 import type { RunStore } from '../stores/run.ts';
 
 type Sent = Promise<CommandPlace | null>;

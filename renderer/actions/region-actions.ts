@@ -6,7 +6,7 @@ import { CloudOff, RotateCcw, Unplug, ZapOff } from '@lucide/vue';
 import { regionText } from '#view/text/command-text.ts';
 import { LEADERS_REGION } from '#cluster/network/regions.ts';
 import { leaderOf } from '#view/model/leader.ts';
-import { regionStatuses, type RegionStatus } from '#view/model/regions.ts';
+import { regionStatuses, type RegionStatus } from '#view/model/network/regions.ts';
 import type { Action, ActionContext } from './action.ts';
 import { needsTcp } from './node-actions.ts';
 

@@ -1,6 +1,6 @@
 /** The operations that a compared cluster's stores delegate to the comparison. */
 import { hasInjectionContext, inject, type InjectionKey } from 'vue';
-import type { Causes } from '#view/model/stall.ts';
+import type { Causes } from '#view/model/headline/stall.ts';
 import type { FeatureStores } from '../stores/feature-stores.ts';
 
 export interface ComparisonHost {

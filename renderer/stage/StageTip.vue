@@ -8,7 +8,7 @@ import { fateOf } from '#view/model/words.ts';
 import { useRun } from '../stores/run.ts';
 import { proposalSentence, rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
 import type { NodePlace } from '#view/stage/layout/layout.ts';
-import { directionTexts } from '#view/model/links.ts';
+import { directionTexts } from '#view/model/network/links.ts';
 import { arrivalText, packetText, packetTitle } from './packets/packet-text.ts';
 import type { LinkTip, PacketTip } from './scene.ts';
 import type { ElementSize } from '../lib/use-size.ts';

@@ -47,7 +47,7 @@ import { sceneOf } from '#view/stage/scene.ts';
 import { SHOWN_SCENE } from './scene.ts';
 import { useScene } from './use-scene.ts';
 import { useSize } from '../lib/use-size.ts';
-import { regionStatuses } from '#view/model/regions.ts';
+import { regionStatuses } from '#view/model/network/regions.ts';
 import { aboveRegionBar } from '#view/stage/regions.ts';
 import { onDemand } from '../lib/on-demand.ts';
 import { hasRoomForRoles } from '#view/stage/nodes/figure.ts';

@@ -1,6 +1,6 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import { sameJson } from '#util/json.ts';
-import { recoveryOf, type Recovery } from '#view/model/recovery.ts';
+import { recoveryOf, type Recovery } from '#view/model/headline/recovery.ts';
 import { usePeriods } from '../stores/periods.ts';
 import { useRun } from '../stores/run.ts';
 

@@ -26,7 +26,7 @@ import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeForm } from '#view/stage/layout/look.ts';
 import { NodeMotion } from '#view/stage/layout/motion.ts';
 import { linkAt } from './gestures/link-at.ts';
-import type { LinkPair } from '#view/model/links.ts';
+import type { LinkPair } from '#view/model/network/links.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { pillLabels } from './packets/packet-text.ts';
 import type { PacketHit } from './packets/packets.ts';

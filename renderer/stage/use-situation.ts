@@ -1,9 +1,9 @@
 import { onUnmounted, shallowRef, watch, type Ref } from 'vue';
 import { latencyQuantile } from '#cluster/network/faults/latency.ts';
 import { say } from '#protocols/kit/face/claim.ts';
-import { phaseProgress } from '#view/model/phases.ts';
-import { situationOf, stillHolds, type Situation } from '#view/model/situation.ts';
-import type { Causes } from '#view/model/stall.ts';
+import { phaseProgress } from '#view/model/headline/phases.ts';
+import { situationOf, stillHolds, type Situation } from '#view/model/headline/situation.ts';
+import type { Causes } from '#view/model/headline/stall.ts';
 import { useCauses } from '../stores/causes.ts';
 import { useRun } from '../stores/run.ts';
 import { throttledTogether } from '../lib/throttle.ts';

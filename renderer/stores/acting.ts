@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { actingServer, hasLogSteps, isContender, type PickedServer } from '#view/model/acting-server.ts';
+import { actingServer, hasLogSteps, isContender, type PickedServer } from '#view/model/by-hand/acting-server.ts';
 import { useRun } from './run.ts';
 import { useSelection } from './selection.ts';
 

@@ -2,7 +2,7 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import { sameJson } from '#util/json.ts';
-import { causesOf, type Causes } from '#view/model/stall.ts';
+import { causesOf, type Causes } from '#view/model/headline/stall.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
 import { usePeriods } from './periods.ts';
 import { useRun } from './run.ts';

@@ -5,7 +5,7 @@ import type { ViolationWorld } from '#cluster/world/world.ts';
 import { useRun } from './run.ts';
 import { useShownLesson } from './shown-lesson.ts';
 import { useUi } from './ui.ts';
-import { isHarm } from '#view/model/disaster.ts';
+import { isHarm } from '#view/model/headline/disaster.ts';
 import { usePlaces } from './places.ts';
 
 export interface CheckState extends GroupedCheck {

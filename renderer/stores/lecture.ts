@@ -1,7 +1,7 @@
 /** Moves through the steps that a run already has: one at a time, or at a reading pace. It never takes a new one. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { readingMs, slideOf } from '#view/model/slide.ts';
+import { readingMs, slideOf } from '#view/model/by-hand/slide.ts';
 import { useFuture } from './future.ts';
 import { useNotes } from './notes.ts';
 import { useRun } from './run.ts';

@@ -4,7 +4,7 @@ import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { KEY_LENGTH_MAX, VALUE_LENGTH_MAX, type Operation } from '#protocols/log-service/operation.ts';
 import { faceIn } from '#view/model/cluster.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import { rolesOf } from '#view/model/voters.ts';
 
 /** Parses `y = 5`, or a bare value for `usualKey`. Returns the write or an error message. */

@@ -26,7 +26,7 @@ import { createFeed, type Feed, type FeedState } from '../run/feed.ts';
 import { showNamesOf } from '../run/names.ts';
 import { rowsBefore, type PastMoment } from '../run/past.ts';
 import { asSentences } from '#view/model/moment-text.ts';
-import { stepForCommand } from '#view/model/step-for-command.ts';
+import { stepForCommand } from '#view/model/by-hand/step-for-command.ts';
 import { isSameInfo, isSameRun } from '../run/same-run.ts';
 import { stableList } from '../lib/stable.ts';
 import { scheduleCommit, throttleTextUpdates } from '../run/text-updates.ts';

@@ -4,7 +4,7 @@ import { computed, nextTick, onScopeDispose, shallowRef, watch } from 'vue';
 import type { StepsText, TextRemark } from '#session/contract/steps.ts';
 import type { StepsDraft } from '#cluster/run-file/written.ts';
 import { asSentences } from '#view/model/moment-text.ts';
-import { isScenarioText, rebasedDraft, splitCluster, withPasted } from '#view/model/step-draft.ts';
+import { isScenarioText, rebasedDraft, splitCluster, withPasted } from '#view/model/by-hand/step-draft.ts';
 import { useDialogDraft } from './drafts.ts';
 import { useBridge } from '../run/bridge.ts';
 import { isSameRun } from '../run/same-run.ts';

@@ -1,10 +1,10 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { World } from '#cluster/world/world.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import type { Flight } from '#view/picture/diagram/trace.ts';
 import { slotInFocus, urgentSlot } from '#view/model/slots.ts';
-import { isAskersOwn, stallOn } from '#view/model/stall.ts';
+import { isAskersOwn, stallOn } from '#view/model/headline/stall.ts';
 import { whyAdopted } from '#view/model/why/adopted.ts';
 import { whyBothChosen, whyChosen } from '#view/model/why/choice.ts';
 import { withStalls } from '#view/model/why/diagnosis.ts';

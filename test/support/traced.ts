@@ -5,7 +5,7 @@ import type { Command } from '#cluster/commands/commands.ts';
 import { periodsOf } from '#cluster/results/account.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
-import { causesOf, type Causes } from '#view/model/stall.ts';
+import { causesOf, type Causes } from '#view/model/headline/stall.ts';
 import { logRow } from '#view/text/log.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { DiagramLog } from '#view/picture/diagram/trace.ts';

@@ -16,7 +16,7 @@ import IconButton from '#renderer/components/IconButton.vue';
 import UiTip from '#renderer/components/UiTip.vue';
 import WithheldNote from '#renderer/components/WithheldNote.vue';
 import { questionHeadline } from '#view/model/withheld.ts';
-import { isStarting } from '#view/model/situation.ts';
+import { isStarting } from '#view/model/headline/situation.ts';
 import { stableList } from '#renderer/lib/stable.ts';
 import type { useRun } from '#renderer/stores/run.ts';
 import { useComparisonActions } from './action-overrides.ts';

@@ -4,7 +4,7 @@ import type { World } from '#cluster/world/world.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { capital, latencyText } from '#util/format.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 
 export interface ClusterAvailability {
   readonly title: string;

@@ -8,7 +8,7 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { smallestQuorum } from '#protocols/kit/votes/quorum.ts';
 import { compareRanks, type Rank } from '#protocols/kit/votes/rank.ts';
 import { clusterOf, faceIn } from '#view/model/cluster.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import { quorumsOf, votersOf } from '#view/model/voters.ts';
 import { entryInk, NEUTRAL_INK, termInk } from '#view/picture/inks.ts';
 import { highestTally } from '#cluster/world/votes.ts';

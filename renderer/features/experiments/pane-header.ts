@@ -2,7 +2,7 @@ import type { World } from '#cluster/world/world.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { faceIn } from '#view/model/cluster.ts';
-import { islandStatus, leaderObstacle } from '#view/model/islands.ts';
+import { islandStatus, leaderObstacle } from '#view/model/network/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { votersOf } from '#view/model/voters.ts';
 

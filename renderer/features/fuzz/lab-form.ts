@@ -10,7 +10,7 @@ import { programOf } from '#protocols/program/config.ts';
 import { disasterOf, explorable, explorableHere, fuzzable, searchedChecks, searchOf } from '#protocols/proofs.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { parseSeedText } from '#renderer/dialogs/seed.ts';
-import { disasterTitle } from '#view/model/disaster.ts';
+import { disasterTitle } from '#view/model/headline/disaster.ts';
 import { persistedRef } from '#renderer/stores/persisted-ref.ts';
 import { useLab } from './lab.ts';
 import { useRun } from '#renderer/stores/run.ts';

@@ -5,7 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { scoreText } from '#features/teaching/challenge/verdict.ts';
 import { capital, latencyText, momentText } from '#util/format.ts';
-import { hasLogSteps } from '#view/model/acting-server.ts';
+import { hasLogSteps } from '#view/model/by-hand/acting-server.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import ExpectationIcon from '#renderer/components/ExpectationIcon.vue';
 import { scrollToShow } from '#renderer/lib/embedded.ts';

@@ -8,7 +8,7 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { earlierMistake } from '#cluster/world/by-hand/mistake.ts';
 import { foundWith, harmSentence, ruleSentence, tellViolations } from '#cluster/world/violations.ts';
 import UiTip from '../../components/UiTip.vue';
-import { consequenceOf, isHarm } from '#view/model/disaster.ts';
+import { consequenceOf, isHarm } from '#view/model/headline/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
 import { usePlaces } from '../../stores/places.ts';

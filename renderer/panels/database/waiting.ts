@@ -7,7 +7,7 @@ import { islandsIn } from '#cluster/results/islands.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { World } from '#cluster/world/world.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { causeAmong, causeSentence, type Causes } from '#view/model/stall.ts';
+import { causeAmong, causeSentence, type Causes } from '#view/model/headline/stall.ts';
 import { votersOf } from '#view/model/voters.ts';
 import type { ParsedOperation } from './operations.ts';
 

@@ -5,7 +5,7 @@ import { inRank } from '#protocols/kit/face/face.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { pluralOf } from '#util/plural.ts';
-import { chosenStatement, conflictOf, isDecided, knowersOf, knowIt, votersFor } from '#view/model/chosen.ts';
+import { chosenStatement, conflictOf, isDecided, knowersOf, knowIt, votersFor } from '#view/model/headline/chosen.ts';
 import { clusterOf } from '#view/model/cluster.ts';
 import { chosenEntry } from '#view/model/entries.ts';
 import { leaderOf } from '#view/model/leader.ts';

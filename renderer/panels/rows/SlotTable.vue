@@ -6,7 +6,7 @@ import type { LabelledValue } from '#protocols/kit/face/face.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
-import { isDecided } from '#view/model/chosen.ts';
+import { isDecided } from '#view/model/headline/chosen.ts';
 import { rankOf } from '#view/model/cluster.ts';
 import { chosenEntry } from '#view/model/entries.ts';
 import { readable } from '#view/model/words.ts';

@@ -5,7 +5,7 @@ import { directionOf, type Direction } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
-import { isLinked, linkGroups, linkName } from '#view/model/links.ts';
+import { isLinked, linkGroups, linkName } from '#view/model/network/links.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { stableList } from '../../lib/stable.ts';
 import { useRun } from '../../stores/run.ts';

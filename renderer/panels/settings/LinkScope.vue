@@ -12,7 +12,7 @@ import {
   linkName,
   settingsOf,
   uncutDirections,
-} from '#view/model/links.ts';
+} from '#view/model/network/links.ts';
 import { changeLink, cut, healLinks } from '../../actions/link-actions.ts';
 import UiSegments from '../../components/UiSegments.vue';
 import { useRun } from '../../stores/run.ts';

@@ -14,7 +14,7 @@ import { useSelection } from '../../stores/selection.ts';
 import AskServer from './AskServer.vue';
 import { moveFocus } from '../../lib/embedded.ts';
 import { isTouch } from '../../lib/pointer.ts';
-import { hasRequestSteps } from '#view/model/acting-server.ts';
+import { hasRequestSteps } from '#view/model/by-hand/acting-server.ts';
 import { hasRivals, lastSlotOf } from '#view/model/proposal-slot.ts';
 
 const SUGGESTIONS = ['red', 'blue', 'green', 'amber', 'violet', 'white', 'black', 'pink'];

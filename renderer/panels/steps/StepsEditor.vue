@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The steps as text, a line each. A whole scenario may be pasted too. */
 import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
-import { isScenarioText, splitCluster } from '#view/model/step-draft.ts';
+import { isScenarioText, splitCluster } from '#view/model/by-hand/step-draft.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { votersOf } from '#view/model/voters.ts';
 import { useByHand } from '../../stores/by-hand.ts';

@@ -2,7 +2,7 @@
 import { groupsBehind, tidyIslands } from '#cluster/network/bridges.ts';
 import { sameGroups, type Groups } from '#cluster/network/topology.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { movedTo } from '#view/model/island-moves.ts';
+import { movedTo } from '#view/model/network/island-moves.ts';
 import { rectBetween, type Point, type Rect } from '#view/stage/layout/geometry.ts';
 
 export type Grip =

@@ -2,7 +2,7 @@
 import type { Direction, Groups } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
-import { isLinked, type LinkPair } from '#view/model/links.ts';
+import { isLinked, type LinkPair } from '#view/model/network/links.ts';
 
 /** The centres of the nodes, indexed by node id, and their radii. */
 export interface NodeCentres {

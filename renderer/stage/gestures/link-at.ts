@@ -1,7 +1,7 @@
 import type { World } from '#cluster/world/world.ts';
 import { shownIslands } from '#cluster/network/bridges.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { isLinked, type LinkPair } from '#view/model/links.ts';
+import { isLinked, type LinkPair } from '#view/model/network/links.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import { isTouch } from '../../lib/pointer.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { LinkPair } from '#view/model/links.ts';
+import type { LinkPair } from '#view/model/network/links.ts';
 
 export type StageSubject =
   | { readonly type: 'node'; readonly node: NodeId }

@@ -19,7 +19,7 @@ import { isWithin, rectBetween, squareAround, type Point, type Rect } from '#vie
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import { contains, shoreAround } from '#view/stage/layout/shore.ts';
-import { movedTo } from '#view/model/island-moves.ts';
+import { movedTo } from '#view/model/network/island-moves.ts';
 import { straitAt } from './strait.ts';
 import { isTouch } from '../../lib/pointer.ts';
 import { elementBounds, unscaled } from '../../lib/scale.ts';

@@ -8,7 +8,7 @@ import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
 import type { Point } from '#view/stage/layout/geometry.ts';
 import { crossings, directionsCut, extend, type Crossing } from './knife.ts';
-import { uncutDirections } from '#view/model/links.ts';
+import { uncutDirections } from '#view/model/network/links.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import type { PaintScene } from '../paint/painter.ts';
 

@@ -8,7 +8,7 @@ import { stableList } from '../../lib/stable.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import type { Drag } from './drag.ts';
-import { dropText, partedLinks } from '#view/model/islands.ts';
+import { dropText, partedLinks } from '#view/model/network/islands.ts';
 import { addText, removeText } from '#view/model/member-texts.ts';
 import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { speaksPlainly } from '#view/stage/introduced.ts';

@@ -2,7 +2,7 @@
 /** The caption under an island: its number of voters, and whether they can decide. */
 import { computed } from 'vue';
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { headCountText } from '#view/model/islands.ts';
+import { headCountText } from '#view/model/network/islands.ts';
 import { captionOf } from '#view/stage/captions.ts';
 import { openMenuOf } from '../gestures/subject.ts';
 import type { IslandView } from '../scene.ts';

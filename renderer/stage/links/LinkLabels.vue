@@ -2,8 +2,8 @@
 /** The values of changed links. Screen readers get whole sentences instead. */
 import { computed } from 'vue';
 import { sameJson } from '#util/json.ts';
-import { linkChangesOf, linkSentence } from '#view/model/link-changes.ts';
-import type { RegionStatus } from '#view/model/regions.ts';
+import { linkChangesOf, linkSentence } from '#view/model/network/link-changes.ts';
+import type { RegionStatus } from '#view/model/network/regions.ts';
 import type { Rect } from '#view/stage/layout/geometry.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import { LINK_LABEL, linkNotesOf, placeLinkLabels, wordedNodes } from '#view/stage/link-labels.ts';

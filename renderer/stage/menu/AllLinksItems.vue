@@ -5,8 +5,8 @@ import { ContextMenuItem, ContextMenuSeparator } from 'reka-ui';
 import { computed } from 'vue';
 import type { LinkOverride } from '#cluster/network/settings.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { linkOffersOf } from '#view/model/link-offers.ts';
-import { hasOwnSettings } from '#view/model/links.ts';
+import { linkOffersOf } from '#view/model/network/link-offers.ts';
+import { hasOwnSettings } from '#view/model/network/links.ts';
 import { useRun } from '../../stores/run.ts';
 import SubMenu from './SubMenu.vue';
 

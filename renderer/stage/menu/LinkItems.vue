@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { cut, healLinks } from '../../actions/link-actions.ts';
 import { useRun } from '../../stores/run.ts';
-import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '#view/model/links.ts';
+import { cutDirections, directionsOf, uncutDirections, type LinkPair } from '#view/model/network/links.ts';
 
 const props = defineProps<{ link: LinkPair }>();
 const emit = defineEmits<{ settings: [] }>();

@@ -9,7 +9,7 @@ import { cut, healLinks } from '../../actions/link-actions.ts';
 import UiKeys from '../../components/UiKeys.vue';
 import { useRun } from '../../stores/run.ts';
 import { useStage } from '../../stores/stage.ts';
-import { cutDirections, directionsOf, isLinked, uncutDirections } from '#view/model/links.ts';
+import { cutDirections, directionsOf, isLinked, uncutDirections } from '#view/model/network/links.ts';
 import { packetTitle } from '../packets/packet-text.ts';
 import AllLinksItems from './AllLinksItems.vue';
 import CutItems from './CutItems.vue';

@@ -3,7 +3,7 @@ import { phrase, type Statement } from '#protocols/kit/face/claim.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import type { PhasePromise } from '#protocols/kit/face/phases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { valueInSentence } from '#view/model/phases.ts';
+import { valueInSentence } from '#view/model/headline/phases.ts';
 
 const VALUE_MAX = 9;
 

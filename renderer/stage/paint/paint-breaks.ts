@@ -6,7 +6,7 @@ import { ageOf, BREAK_MS, brokeAt, easeOut, lossAge, type Lanes } from '#view/st
 import type { Point, Rect } from '#view/stage/layout/geometry.ts';
 import { cross } from '#view/stage/paint/paint-links.ts';
 import type { Palette } from '#view/stage/paint/palette.ts';
-import { directionState } from '#view/model/links.ts';
+import { directionState } from '#view/model/network/links.ts';
 import { Sticker } from './sticker.ts';
 
 const FRAGMENTS = 6;

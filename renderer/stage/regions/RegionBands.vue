@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onUnmounted, shallowRef, triggerRef } from 'vue';
 import type { Groups } from '#cluster/network/topology.ts';
-import type { RegionStatus } from '#view/model/regions.ts';
+import type { RegionStatus } from '#view/model/network/regions.ts';
 import type { StageLayout } from '#view/stage/layout/layout.ts';
 import type { NodeMotion } from '#view/stage/layout/motion.ts';
 import { BAND_OPACITY, BAND_WIDTH, bandPath, bandsOf, LABEL_SIZE, type Band } from '#view/stage/regions.ts';

@@ -2,7 +2,7 @@
 import { Crown } from '@lucide/vue';
 import { computed } from 'vue';
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { regionLabel, roundTripsText, type RegionStatus } from '#view/model/regions.ts';
+import { regionLabel, roundTripsText, type RegionStatus } from '#view/model/network/regions.ts';
 import { tintOf } from '#view/stage/regions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { useRun } from '../../stores/run.ts';

@@ -3,7 +3,7 @@
 import { ChevronDown, ChevronRight, Copy, Timer, X } from '@lucide/vue';
 import { computed, reactive } from 'vue';
 import { stepForPacket } from '#cluster/world/by-hand/world-view.ts';
-import type { Inbox } from '#view/model/inboxes.ts';
+import type { Inbox } from '#view/model/by-hand/inboxes.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useByHand } from '../../stores/by-hand.ts';
 import { useRun } from '../../stores/run.ts';

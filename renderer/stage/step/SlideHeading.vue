@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** In a presentation By hand, the step and its outcome take the headline's place. */
 import { computed } from 'vue';
-import { progressText, slideOf } from '#view/model/slide.ts';
+import { progressText, slideOf } from '#view/model/by-hand/slide.ts';
 import { widthOf } from '#view/stage/nodes/fit-text.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useByHand } from '../../stores/by-hand.ts';

@@ -14,7 +14,7 @@ import { handLinesOf, type HandLine } from '#scenario/trace/lines.ts';
 import { lineText } from '#scenario/trace/text.ts';
 import { countBelow } from '#util/bisect.ts';
 import { Refusal } from '#util/refusal.ts';
-import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
+import { lateCommandNotes, releaseNotes } from '#view/model/by-hand/trace-notes.ts';
 import { withNames } from '#util/names.ts';
 import type { RunSession } from './session.ts';
 

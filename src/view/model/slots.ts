@@ -2,7 +2,7 @@ import type { ChosenWorld, NodeWorld, World } from '#cluster/world/world.ts';
 import type { ReplyTally } from '#protocols/kit/face/face.ts';
 import type { NodeId, SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { knownTo } from './chosen.ts';
+import { knownTo } from './headline/chosen.ts';
 import { clusterOf, faceIn } from './cluster.ts';
 
 /** How long a log decision counts as recent, µs: the time until all nodes know it on the default network. */

@@ -3,7 +3,7 @@ import type { ChosenWorld, World } from '#cluster/world/world.ts';
 import { phrase, say, type Statement } from '#protocols/kit/face/claim.ts';
 import type { Face } from '#protocols/kit/face/face.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
-import { conflictOf, knowersOf } from './chosen.ts';
+import { conflictOf, knowersOf } from './headline/chosen.ts';
 import { faceIn } from './cluster.ts';
 import { groundsOf } from './grounds.ts';
 import { carrierOf, chosenEntry } from './entries.ts';

@@ -7,7 +7,7 @@ import type { World } from '#cluster/world/world.ts';
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { LogRow } from '../text/log.ts';
-import type { HeadlineText } from './headline.ts';
+import type { HeadlineText } from './headline/headline.ts';
 
 export const ANSWER_FIRST = 'Answer the question first: this could show the answer.';
 

@@ -6,10 +6,10 @@ import type { IslandStatus } from '#protocols/kit/face/face.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { quorumStatus, shownStatus } from '../model/islands.ts';
+import { quorumStatus, shownStatus } from '../model/network/islands.ts';
 import { leaderOf, successorOf } from '../model/leader.ts';
 import { membershipOf } from '../model/members.ts';
-import { stallOn, withStall, type Causes } from '../model/stall.ts';
+import { stallOn, withStall, type Causes } from '../model/headline/stall.ts';
 import { withheldStatus } from '../model/withheld.ts';
 import { widthOf } from './nodes/fit-text.ts';
 

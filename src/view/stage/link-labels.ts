@@ -2,9 +2,9 @@
 import type { World } from '#cluster/world/world.ts';
 import { directionKey } from '#cluster/network/topology.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { linkChangesOf, linkLabelText, type ChangedLinks } from '../model/link-changes.ts';
-import { isLinked, type LinkPair } from '../model/links.ts';
-import type { RegionStatus } from '../model/regions.ts';
+import { linkChangesOf, linkLabelText, type ChangedLinks } from '../model/network/link-changes.ts';
+import { isLinked, type LinkPair } from '../model/network/links.ts';
+import type { RegionStatus } from '../model/network/regions.ts';
 import { clamp, middleOf, overlaps, rectAround, squareAround, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';
 import { footRect, plateRect, reachOf } from './layout/plate.ts';

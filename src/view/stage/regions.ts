@@ -2,7 +2,7 @@
 import { groupsBehind } from '#cluster/network/bridges.ts';
 import type { Groups } from '#cluster/network/topology.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import type { RegionStatus } from '../model/regions.ts';
+import type { RegionStatus } from '../model/network/regions.ts';
 import { widthBound } from '../picture/shapes.ts';
 import { isWithin, overlaps, type Point, type Rect } from './layout/geometry.ts';
 import type { StageLayout } from './layout/layout.ts';

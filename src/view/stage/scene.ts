@@ -4,13 +4,13 @@
  */
 import type { World } from '#cluster/world/world.ts';
 import type { IslandStatus } from '#protocols/kit/face/face.ts';
-import { headlineOf, type HeadlineText } from '../model/headline.ts';
+import { headlineOf, type HeadlineText } from '../model/headline/headline.ts';
 import { captionStatus, pendingChange } from './captions.ts';
 import { questionHeadline } from '../model/withheld.ts';
 import type { Island, StageLayout } from './layout/layout.ts';
 import { cardsOf, type Focus, type NodeCard } from './nodes/cards.ts';
-import { regionStatuses, type RegionStatus } from '../model/regions.ts';
-import { slideOf, type Slide } from '../model/slide.ts';
+import { regionStatuses, type RegionStatus } from '../model/network/regions.ts';
+import { slideOf, type Slide } from '../model/by-hand/slide.ts';
 import { stepPicture, type StepPicture } from './step/picture.ts';
 import { stripOf, type Strip } from './strip.ts';
 

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { createWorld } from '#cluster/world/world.ts';
-import { directionState, directionTexts, isDown, settingsOf } from '#view/model/links.ts';
+import { directionState, directionTexts, isDown, settingsOf } from '#view/model/network/links.ts';
 import { linkAt } from '#renderer/stage/gestures/link-at.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
 import { clear, scene, settled } from '../support/mounting.ts';

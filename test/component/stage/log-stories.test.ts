@@ -1,6 +1,6 @@
 import { useByHand } from '#renderer/stores/by-hand.ts';
 import { afterEach, expect, it } from 'vitest';
-import { headCountText, islandStatus } from '#view/model/islands.ts';
+import { headCountText, islandStatus } from '#view/model/network/islands.ts';
 import { slotInFocus, tallyAt } from '#view/model/slots.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';

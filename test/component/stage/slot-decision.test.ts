@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';

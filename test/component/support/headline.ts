@@ -1,4 +1,4 @@
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { slotInFocus } from '#view/model/slots.ts';
 import { scene, type TestScene } from './mounting.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
-import { votersFor } from '#view/model/chosen.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { votersFor } from '#view/model/headline/chosen.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { tallyAt } from '#view/model/slots.ts';
 import { whyChosen } from '#view/model/why/choice.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { carrierOf, chosenEntry, entryAt, replacedAt } from '#view/model/entries.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { logExtent, serverRows, stateOf, type ServerRow } from '#view/model/server-rows.ts';
 import { findableEntries } from '#renderer/actions/findable.ts';

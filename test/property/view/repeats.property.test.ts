@@ -4,7 +4,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { tellPeriod } from '#view/results/period-story.ts';
 import { applyOperation, createDatabase } from '#protocols/log-service/database/database.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { repeatOf } from '#view/model/repeats.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { slotContents } from '#view/stage/rows/cells.ts';

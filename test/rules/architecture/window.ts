@@ -168,7 +168,7 @@ export const window: RuleTable = {
       test: ['unit/protocols/kit/face/claim.test.ts', 'a sentence carries the claim of each of its phrases'],
     },
   ],
-  'src/view/model/chosen.ts': [
+  'src/view/model/headline/chosen.ts': [
     {
       rule: 'a claim about who knows a value is verified',
       edit: ["extent: others.length === 0 ? 'all'", "extent: true ? 'all'"],

@@ -67,7 +67,7 @@ export const causes: RuleTable = {
       test: worded('transactions that keep aborting are still put down to loss while the coordinator refuses others'),
     },
   ],
-  'src/view/model/stall.ts': [
+  'src/view/model/headline/stall.ts': [
     {
       rule: 'a timeout names the slow link that it needs',
       edit: ['cause.slow.length === 0', 'true'],

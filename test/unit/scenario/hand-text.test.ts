@@ -11,7 +11,7 @@ import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { alignLines } from '#util/align.ts';
-import { isScenarioText, rebasedDraft } from '#view/model/step-draft.ts';
+import { isScenarioText, rebasedDraft } from '#view/model/by-hand/step-draft.ts';
 
 const HEAD = 'synod: 1\ntitle: T\nprotocol: paxos\nnames: [A, B, P]\n';
 const { header } = scenarioRun(parseScenario(HEAD, 't.yaml'), 1);

@@ -47,7 +47,7 @@ import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-ta
 import { logRulesOf } from './log-table.ts';
 import { StepPrinter } from './step-printer.ts';
 import { wrap } from './wrap.ts';
-import { lateCommandNotes, releaseNotes } from '#view/model/trace-notes.ts';
+import { lateCommandNotes, releaseNotes } from '#view/model/by-hand/trace-notes.ts';
 import { realityLines } from '#cluster/checks/reality/text.ts';
 import { afterEvent, placeText, stepAt } from '#cluster/world/place.ts';
 import { withNames } from '#util/names.ts';

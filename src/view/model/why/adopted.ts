@@ -2,11 +2,11 @@
 import { say } from '#protocols/kit/face/claim.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
-import { adoptionIn, isOthers } from '../adoption.ts';
-import { isDecided } from '../chosen.ts';
+import { adoptionIn, isOthers } from '../headline/adoption.ts';
+import { isDecided } from '../headline/chosen.ts';
 import { faceIn } from '../cluster.ts';
 import { groundsOf, quorumVoted } from '../grounds.ts';
-import { reportedItsVote, slotSuffix, valueInSentence } from '../phases.ts';
+import { reportedItsVote, slotSuffix, valueInSentence } from '../headline/phases.ts';
 import { askedFor, bindingReasons, hadVoted, knowledgeOf, wantedBy } from './chain.ts';
 import { namesOf, reasonOf, type Explanation, type WhyContext } from './reason.ts';
 

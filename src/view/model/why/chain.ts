@@ -10,7 +10,7 @@ import type { Flight, Sign, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import { pluralOf } from '#util/plural.ts';
 import { faceIn } from '../cluster.ts';
-import { reportedItsVote, valueInSentence } from '../phases.ts';
+import { reportedItsVote, valueInSentence } from '../headline/phases.ts';
 import { namesOf, reasonOf, type Reason, type WhyContext } from './reason.ts';
 
 /** A longer chain keeps this many links at each end. */

@@ -6,7 +6,7 @@ import { isBeaten } from '#protocols/kit/face/phrases.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
-import { quorumStatus } from '../islands.ts';
+import { quorumStatus } from '../network/islands.ts';
 import { leaderOf } from '../leader.ts';
 import { isSlotRecent } from '../slots.ts';
 import type { Campaign } from './campaigns.ts';

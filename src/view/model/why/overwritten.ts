@@ -3,7 +3,7 @@ import { say } from '#protocols/kit/face/claim.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { faceIn } from '../cluster.ts';
 import { leaderOf } from '../leader.ts';
-import { entryName, latestOverwrite, whoOverwrote } from '../overwrite.ts';
+import { entryName, latestOverwrite, whoOverwrote } from '../headline/overwrite.ts';
 import { slotOf } from '../slots.ts';
 import { slotWord } from '../words.ts';
 import { electionReasons } from './entry.ts';

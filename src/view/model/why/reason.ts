@@ -6,7 +6,7 @@ import { nodeList } from '#protocols/kit/face/listing.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { Flight, DiagramLog, DiagramStep } from '#view/picture/diagram/trace.ts';
 import { capital } from '#util/format.ts';
-import type { Causes } from '../stall.ts';
+import type { Causes } from '../headline/stall.ts';
 
 export type { Remedy };
 

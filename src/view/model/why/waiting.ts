@@ -14,16 +14,16 @@ import type { Flight } from '#view/picture/diagram/trace.ts';
 import { Reader } from '#util/codec.ts';
 import { isArriving } from '#cluster/world/arrivals.ts';
 import { clusterOf, faceIn } from '../cluster.ts';
-import { canStill, finishingOn } from '../finishing.ts';
+import { canStill, finishingOn } from '../network/finishing.ts';
 import { isFrozen } from '../freeze.ts';
 import { leaderOf, leadingOf, termOf } from '../leader.ts';
 import { slotInFocus, slotOf, urgentSlot } from '../slots.ts';
-import { causeAmong } from '../stall.ts';
+import { causeAmong } from '../headline/stall.ts';
 import { slotWord } from '../words.ts';
 import { namesOf, reasonOf, type Explanation, type Reason, type WhyContext } from './reason.ts';
 import { diagnosed } from './diagnosis.ts';
 import { enoughFor } from './enough.ts';
-import { quorumStatus } from '../islands.ts';
+import { quorumStatus } from '../network/islands.ts';
 
 export type { WhyContext };
 

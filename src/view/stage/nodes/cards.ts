@@ -8,12 +8,12 @@ import { inRank, type Face, type LabelledValue } from '#protocols/kit/face/face.
 import { outOf } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf, type NodeId, type SlotView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { isDecided } from '../../model/chosen.ts';
+import { isDecided } from '../../model/headline/chosen.ts';
 import { clusterOf, faceIn } from '../../model/cluster.ts';
 import { activeFaults, isFrozen } from '../../model/freeze.ts';
-import type { Causes } from '../../model/stall.ts';
+import type { Causes } from '../../model/headline/stall.ts';
 import { heldBy, learnedBy } from '../../model/holdings.ts';
-import { islandText } from '../../model/islands.ts';
+import { islandText } from '../../model/network/islands.ts';
 import { leaderOf, leadingOf, successorOf, termOf } from '../../model/leader.ts';
 import { isSlotRecent, tallyAt } from '../../model/slots.ts';
 import { hasRoles, rolesOf } from '../../model/voters.ts';

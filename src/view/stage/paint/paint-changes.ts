@@ -1,7 +1,7 @@
 /** Draws changed links: dotted if lossy, wavy if slow, and as two arrows if their directions differ. */
 import { directionKey } from '#cluster/network/topology.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import type { LinkChange, LinkChanges, LinkScope } from '../../model/link-changes.ts';
+import type { LinkChange, LinkChanges, LinkScope } from '../../model/network/link-changes.ts';
 import type { Point } from '../layout/geometry.ts';
 import type { Palette } from './palette.ts';
 import { SvgPath, type SvgContext } from './svg-context.ts';

@@ -1,6 +1,6 @@
 import type { World } from '#cluster/world/world.ts';
 import { pluralOf } from '#util/plural.ts';
-import { hasLogSteps } from '../../model/acting-server.ts';
+import { hasLogSteps } from '../../model/by-hand/acting-server.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { windowOf } from '../../model/server-rows.ts';

@@ -1,7 +1,7 @@
 /** Orders the servers' rows by island, and gives each its place and status. Lengths are in px. */
 import type { World } from '#cluster/world/world.ts';
 import { faceIn } from '../../model/cluster.ts';
-import { quorumStatus } from '../../model/islands.ts';
+import { quorumStatus } from '../../model/network/islands.ts';
 import { serverRows, type ServerRow } from '../../model/server-rows.ts';
 import { rolesOf } from '../../model/voters.ts';
 import { clamp } from '../layout/geometry.ts';

@@ -5,7 +5,7 @@ import { capital } from '#util/format.ts';
 import { entryInk } from '#view/picture/inks.ts';
 import type { AttemptList } from '../../model/attempt-list.ts';
 import type { CastVote } from '../../model/attempts.ts';
-import { hasLogSteps, type PickedServer } from '../../model/acting-server.ts';
+import { hasLogSteps, type PickedServer } from '../../model/by-hand/acting-server.ts';
 import { faceIn } from '../../model/cluster.ts';
 import { logExtent } from '../../model/server-rows.ts';
 import { clamp } from '../layout/geometry.ts';

@@ -5,7 +5,7 @@ import { gossipIn, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { shortened } from '#util/graphemes.ts';
 import { cargoInk } from '#view/picture/inks.ts';
-import { currentStep } from '../../model/slide.ts';
+import { currentStep } from '../../model/by-hand/slide.ts';
 
 export interface StepArrow extends Pick<StepMessage, 'from' | 'to' | 'fate'> {
   /** Its colour, as a design token. */

@@ -1,4 +1,4 @@
-import { regionLabel, roundTripsText } from '../../model/regions.ts';
+import { regionLabel, roundTripsText } from '../../model/network/regions.ts';
 import { widthBound } from '#view/picture/shapes.ts';
 import { BAND_OPACITY, BAND_WIDTH, bandPath, bandsOf, LABEL_SIZE, REGION_BAR_HEIGHT, tintOf } from '../regions.ts';
 import type { StageScene } from '../scene.ts';

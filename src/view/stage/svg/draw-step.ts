@@ -1,5 +1,5 @@
 /** A step By hand as SVG: its arrows, the counts of waiting messages, and a slide's heading. */
-import type { Slide } from '../../model/slide.ts';
+import type { Slide } from '../../model/by-hand/slide.ts';
 import { fitted, widthBound } from '#view/picture/shapes.ts';
 import { clamp, middleOf, type Point, type Rect } from '../layout/geometry.ts';
 import { wrapped } from '../nodes/fit-text.ts';

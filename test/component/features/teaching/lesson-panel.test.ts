@@ -10,7 +10,7 @@ import { useQuorums } from '#renderer/stores/quorums.ts';
 import { useShownLesson } from '#renderer/stores/shown-lesson.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
-import { situationOf } from '#view/model/situation.ts';
+import { situationOf } from '#view/model/headline/situation.ts';
 import { LONG, sample } from '#test/support/breadth.ts';
 import { advanceClock, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
 import { clearStage, stubStageLayout } from '../../stage/stage-scene.ts';

@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { headlineOf } from '#view/model/headline.ts';
-import { headCountText, islandStatus } from '#view/model/islands.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
+import { headCountText, islandStatus } from '#view/model/network/islands.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { captionOf } from '#view/stage/captions.ts';

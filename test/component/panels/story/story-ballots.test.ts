@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pillLabels } from '#renderer/stage/packets/packet-text.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { situationOf } from '#view/model/situation.ts';
+import { situationOf } from '#view/model/headline/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';

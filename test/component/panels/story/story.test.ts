@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { latestVotes } from '#renderer/features/experiments/latest-votes.ts';
 import { capital } from '#util/format.ts';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { captionOf } from '#view/stage/captions.ts';
-import { headCountText, islandStatus, shownStatus } from '#view/model/islands.ts';
+import { headCountText, islandStatus, shownStatus } from '#view/model/network/islands.ts';
 import { leaderOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';

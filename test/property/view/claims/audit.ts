@@ -1,8 +1,8 @@
 import { slotInFocus } from '#view/model/slots.ts';
 import { clusterOf } from '#view/model/cluster.ts';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { partnerOf, shownIslands } from '#cluster/network/bridges.ts';
-import { islandStatus, shownStatus } from '#view/model/islands.ts';
+import { islandStatus, shownStatus } from '#view/model/network/islands.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { captionsOf } from '#view/stage/rows/attempts/caption.ts';
 import { checkAttempts } from './attempts.ts';
@@ -20,8 +20,8 @@ import { AuditScene } from './scene.ts';
 import { checkComparePane, checkDatabasePanel, checkNodePanel } from './servers.ts';
 import { ServiceAudit } from './service.ts';
 import { followLines } from '#test/support/brief-lines.ts';
-import { phaseProgress } from '#view/model/phases.ts';
-import { HEADLINE_MAX, situationOf } from '#view/model/situation.ts';
+import { phaseProgress } from '#view/model/headline/phases.ts';
+import { HEADLINE_MAX, situationOf } from '#view/model/headline/situation.ts';
 import { checkEndings, checkStory } from './story.ts';
 import { checkSummary } from './summary.ts';
 import { checkTransaction } from './transactions.ts';
@@ -29,7 +29,7 @@ import { checkStatement } from './truth.ts';
 import { checkViolations } from './violations.ts';
 import { checkElections, checkLosses, checkWhy, checkWhyStuck } from './why.ts';
 import { checkPromises } from './elections.ts';
-import { regionStatuses } from '#view/model/regions.ts';
+import { regionStatuses } from '#view/model/network/regions.ts';
 import { AttemptList } from '#view/model/attempt-list.ts';
 
 export interface Audit {

@@ -1,4 +1,4 @@
-import { chosenStatement, conflictOf, isDecided, votersFor } from '#view/model/chosen.ts';
+import { chosenStatement, conflictOf, isDecided, votersFor } from '#view/model/headline/chosen.ts';
 import { chosenEntry } from '#view/model/entries.ts';
 import { serverRows } from '#view/model/server-rows.ts';
 import { readable } from '#view/model/words.ts';

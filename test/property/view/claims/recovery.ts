@@ -1,7 +1,7 @@
 import { wholeStory } from '#test/support/whole-story.ts';
 import type { Period } from '#cluster/results/period.ts';
-import { recoveryOf } from '#view/model/recovery.ts';
-import { situationOf } from '#view/model/situation.ts';
+import { recoveryOf } from '#view/model/headline/recovery.ts';
+import { situationOf } from '#view/model/headline/situation.ts';
 import type { AuditScene } from './scene.ts';
 import { checkStatement, chosenIn } from './truth.ts';
 

@@ -11,7 +11,7 @@ import { followPeriods } from '#test/support/follow-periods.ts';
 import { memoryPrograms, type MemoryProgram } from '#test/support/memory-programs.ts';
 import { disguised, edited, inMemory } from '#test/support/program-bugs.ts';
 import { reported } from '#test/support/reported.ts';
-import { recoveryOf } from '#view/model/recovery.ts';
+import { recoveryOf } from '#view/model/headline/recovery.ts';
 
 const RAFT = edited('javascript/raft.mjs', []);
 

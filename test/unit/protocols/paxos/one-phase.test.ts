@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { protocolNamed } from '#protocols/kits.ts';
-import { headlineOf } from '#view/model/headline.ts';
-import { situationOf } from '#view/model/situation.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
+import { situationOf } from '#view/model/headline/situation.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';

@@ -5,7 +5,7 @@ import { serviceOf } from '#cluster/results/summary.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import { applyEvent, applyView, createWorld } from '#cluster/world/world.ts';
 import type { Claim } from '#protocols/kit/face/claim.ts';
-import { headlineOf } from '#view/model/headline.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { leadingOf } from '#view/model/leader.ts';
 import { isStuck } from '#view/model/why/stuck.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';

@@ -4,7 +4,7 @@ import { bridgesOf, shownIslands, topologyAfter, type Topology } from '#cluster/
 import { Reachability } from '#cluster/network/reach.ts';
 import { directionKey, directionOf, type Groups } from '#cluster/network/topology.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
-import { commandsBetween, movedTo, topologyWith } from '#view/model/island-moves.ts';
+import { commandsBetween, movedTo, topologyWith } from '#view/model/network/island-moves.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 /** Reads `12|3c`, where `c` and `d` are clients. */

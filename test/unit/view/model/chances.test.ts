@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { clockText } from '#util/format.ts';
 import { proposalEnding } from '#view/model/endings.ts';
-import { headlineOf } from '#view/model/headline.ts';
-import { islandStatus } from '#view/model/islands.ts';
-import { situationOf } from '#view/model/situation.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
+import { situationOf } from '#view/model/headline/situation.ts';
 import { campaignsOf, campaignTime } from '#view/model/why/campaigns.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
 import { chanceOf } from '#cluster/world/chances.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { consequenceOf, isHarm } from '#view/model/disaster.ts';
+import { consequenceOf, isHarm } from '#view/model/headline/disaster.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
 import { clientChecks } from '#protocols/log-service/client/checks.ts';

@@ -5,7 +5,7 @@ import { directionKey, isolate, unpartitioned } from '#cluster/network/topology.
 import type { NodeId, NodeView } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#cluster/setup/run.ts';
-import { headCountText, dropText, islandStatus, islandText } from '#view/model/islands.ts';
+import { headCountText, dropText, islandStatus, islandText } from '#view/model/network/islands.ts';
 import type { PaxosReplica } from '#protocols/paxos-family/view.ts';
 import { neighbour } from '#renderer/stage/layout/neighbour.ts';
 

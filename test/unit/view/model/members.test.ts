@@ -6,7 +6,7 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { membershipOf } from '#view/model/members.ts';
-import { islandStatus } from '#view/model/islands.ts';
+import { islandStatus } from '#view/model/network/islands.ts';
 import { tablesOf } from '#renderer/panels/database/tables.ts';
 import { votersOf } from '#view/model/voters.ts';
 import { leaderOf } from '#view/model/leader.ts';

@@ -1,7 +1,7 @@
 /** Tests only the wording of the window's statements. test/property/view/claims checks that they are true. */
 import { expect, it } from 'vitest';
-import { conflictOf } from '#view/model/chosen.ts';
-import { headlineOf } from '#view/model/headline.ts';
+import { conflictOf } from '#view/model/headline/chosen.ts';
+import { headlineOf } from '#view/model/headline/headline.ts';
 import { summaryLines } from '#view/model/summary.ts';
 import { commandClause } from '#view/model/words.ts';
 import { faceOf } from '#protocols/kits.ts';

@@ -1,6 +1,6 @@
 /** A cluster without phase 1 has no promises and no second phase to show. */
 import { expect, it } from 'vitest';
-import { phaseProgress } from '#view/model/phases.ts';
+import { phaseProgress } from '#view/model/headline/phases.ts';
 import { hasCrown } from '#view/stage/nodes/crown.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { replayed } from '#test/support/traced.ts';

@@ -3,7 +3,7 @@ import { serverLogs } from '#cluster/world/by-hand/server-logs.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { ServerLog } from '#protocols/kit/log-steps.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
-import { actingServer, answersTo, candidateWord, type PickedServer } from '#view/model/acting-server.ts';
+import { actingServer, answersTo, candidateWord, type PickedServer } from '#view/model/by-hand/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { termInk } from '#view/picture/inks.ts';
 import { clamp } from '../../layout/geometry.ts';

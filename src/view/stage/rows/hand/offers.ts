@@ -6,7 +6,7 @@ import type { TraceStep } from '#protocols/kit/trace.ts';
 import { sameRank } from '#protocols/kit/votes/rank.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { isInReach } from '#protocols/log-service/hand/moves.ts';
-import { candidateWord, reportOf } from '#view/model/acting-server.ts';
+import { candidateWord, reportOf } from '#view/model/by-hand/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 import { serverRows, type ServerRow } from '#view/model/server-rows.ts';
 import { slotWord } from '#view/model/words.ts';

@@ -6,7 +6,7 @@ import type { VoteCast } from '#protocols/kit/log-steps.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { candidateWord, reportOf } from '#view/model/acting-server.ts';
+import { candidateWord, reportOf } from '#view/model/by-hand/acting-server.ts';
 import { faceIn } from '#view/model/cluster.ts';
 
 export interface VoteCell {

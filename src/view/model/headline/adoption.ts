@@ -3,8 +3,8 @@ import { attemptsAt } from '#cluster/world/attempt-log.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { ClaimFields } from '#protocols/kit/face/claim.ts';
 import { itemAt } from '#util/shared-list.ts';
-import { AttemptList } from './attempt-list.ts';
-import type { AttemptFacts } from './attempts.ts';
+import { AttemptList } from '../attempt-list.ts';
+import type { AttemptFacts } from '../attempts.ts';
 
 type Forcing = ClaimFields['forced'];
 

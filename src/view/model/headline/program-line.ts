@@ -5,11 +5,11 @@ import type { FaceHeadline } from '#protocols/kit/face/face.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { isClient } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
-import { clusterOf, faceIn } from './cluster.ts';
-import { islandStatus } from './islands.ts';
-import { leaderOf } from './leader.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
+import { islandStatus } from '../network/islands.ts';
+import { leaderOf } from '../leader.ts';
 import { startingLine } from './starting.ts';
-import { shortened } from './words.ts';
+import { shortened } from '../words.ts';
 
 const CAUSE_MAX = 120;
 

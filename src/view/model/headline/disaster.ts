@@ -7,7 +7,7 @@ import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { breachHeadline } from '#cluster/world/violations.ts';
-import { chosenWord, isBrief, slotWord } from './words.ts';
+import { chosenWord, isBrief, slotWord } from '../words.ts';
 
 export { isHarm };
 

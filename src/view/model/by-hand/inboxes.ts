@@ -5,7 +5,7 @@ import type { PacketWorld, World } from '#cluster/world/world.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { STEP_SLOT_DEFAULT } from '#protocols/kit/trace.ts';
 import { kitNamed } from '#protocols/kits.ts';
-import { briefMessageText, type MessageWords } from './step-text.ts';
+import { briefMessageText, type MessageWords } from '../step-text.ts';
 
 export interface InboxMessage {
   readonly packet: number;

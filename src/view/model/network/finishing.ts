@@ -10,8 +10,8 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { messagesIn } from '#cluster/world/by-hand/world-messages.ts';
 import { lowestOpenRound } from '#cluster/world/open-rounds.ts';
-import { clusterOf, faceIn } from './cluster.ts';
-import { slotWord } from './words.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
+import { slotWord } from '../words.ts';
 
 /** Later slots of a rank seldom have votes that these lack, and a leader that is cut off can have hundreds. */
 const SLOTS_PER_RANK_MAX = 32;

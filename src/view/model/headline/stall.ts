@@ -1,5 +1,5 @@
 /** Words the diagnosis (cluster/results/cause) for the headline and the islands' captions. */
-import { causeBrief, causeClause, roundsText } from '../results/cause-text.ts';
+import { causeBrief, causeClause, roundsText } from '../../results/cause-text.ts';
 import { FAILING_FROM, type Cause, type IslandCause } from '#cluster/results/cause/cause.ts';
 import { obstacleOn } from '#cluster/results/cause/obstacles.ts';
 import { Reach } from '#cluster/results/cause/reach.ts';
@@ -12,8 +12,8 @@ import { shortList } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { faceIn } from './cluster.ts';
-import { slotWord } from './words.ts';
+import { faceIn } from '../cluster.ts';
+import { slotWord } from '../words.ts';
 
 export type Causes = readonly IslandCause[];
 

@@ -10,14 +10,14 @@ import { barredBy } from '#protocols/kit/face/phrases.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { hasUnknownDisk } from '#protocols/kit/votes/log-votes.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { clusterOf, faceIn } from './cluster.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
 import { canStill, finishingOn, finishingText } from './finishing.ts';
-import { isFrozen } from './freeze.ts';
+import { isFrozen } from '../freeze.ts';
 import { topologyWith } from './island-moves.ts';
 import { isLinked, type LinkPair } from './links.ts';
-import { leaderOf, successorOf } from './leader.ts';
-import { causeSentence, withStall } from './stall.ts';
-import { quorumsOf, stuckOf } from './voters.ts';
+import { leaderOf, successorOf } from '../leader.ts';
+import { causeSentence, withStall } from '../headline/stall.ts';
+import { quorumsOf, stuckOf } from '../voters.ts';
 
 /** Returns what an island's nodes can decide together. Only nodes that are up and not frozen count. */
 export function islandStatus(world: World, nodes: readonly NodeId[]): IslandStatus {

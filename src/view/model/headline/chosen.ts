@@ -5,8 +5,8 @@ import type { Face } from '#protocols/kit/face/face.ts';
 import { shortList } from '#protocols/kit/face/phrases.ts';
 import { isClient, nameOf } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { faceIn } from './cluster.ts';
-import { readable, slotWord } from './words.ts';
+import { faceIn } from '../cluster.ts';
+import { readable, slotWord } from '../words.ts';
 
 export { isDecided, knownTo, votersFor };
 

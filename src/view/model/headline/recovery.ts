@@ -1,5 +1,5 @@
 /** What the headline says after a fault has ended: who adopts a value, who catches up, and which values lost. */
-import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '../results/story/recovery.ts';
+import { catchUpSentences, discardSentences, givenUpSentences, loserSentence } from '../../results/story/recovery.ts';
 import type { CatchUp, IslandRow, Period } from '#cluster/results/period.ts';
 import type { World } from '#cluster/world/world.ts';
 import { joined, type Statement } from '#protocols/kit/face/claim.ts';
@@ -7,7 +7,7 @@ import { shortList } from '#protocols/kit/face/phrases.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { adoptionsSince, isOthers } from './adoption.ts';
-import { faceIn } from './cluster.ts';
+import { faceIn } from '../cluster.ts';
 import { adoptedDecision } from './headline.ts';
 import { adoptionReason } from './phases.ts';
 import { HEADLINE_MAX, type Situation } from './situation.ts';

@@ -3,7 +3,7 @@ import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { stepAt } from '#cluster/world/place.ts';
 import type { PlayedStep, World } from '#cluster/world/world-types.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { questionHeadline } from './withheld.ts';
+import { questionHeadline } from '../withheld.ts';
 
 export interface Slide {
   readonly title: string;

@@ -8,10 +8,10 @@ import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import { sameRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { faceOf, kitNamed, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
-import { faceIn } from './cluster.ts';
-import { isChosenEntry } from './entries.ts';
-import { isSlotRecent, slotOf } from './slots.ts';
-import { slotWord } from './words.ts';
+import { faceIn } from '../cluster.ts';
+import { isChosenEntry } from '../entries.ts';
+import { isSlotRecent, slotOf } from '../slots.ts';
+import { slotWord } from '../words.ts';
 
 type Overwrite = ClaimFields['overwritten'];
 

@@ -7,9 +7,9 @@ import { wantedValue } from '#protocols/kit/face/phrases.ts';
 import { isOfPhase, nameOf } from '#protocols/kit/protocol.ts';
 import { majorityOf } from '#protocols/kit/votes/quorum.ts';
 import { itemsOf } from '#util/shared-list.ts';
-import { faceIn } from './cluster.ts';
-import { lastSlotOf, pendingRequests } from './proposal-slot.ts';
-import { abridged } from './words.ts';
+import { faceIn } from '../cluster.ts';
+import { lastSlotOf, pendingRequests } from '../proposal-slot.ts';
+import { abridged } from '../words.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 
 const VALUE_MAX = 24;

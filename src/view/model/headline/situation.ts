@@ -1,5 +1,5 @@
 /** The cluster's situation, in sentences that stay true for a while: who leads, who is cut off, down or stuck. */
-import { causeBrief } from '../results/cause-text.ts';
+import { causeBrief } from '../../results/cause-text.ts';
 import type { Cause } from '#cluster/results/cause/cause.ts';
 import type { World } from '#cluster/world/world.ts';
 import { bridgesOf, serversAmong } from '#cluster/network/bridges.ts';
@@ -12,21 +12,21 @@ import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
-import { clusterOf, faceIn } from './cluster.ts';
-import { isFrozen } from './freeze.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
+import { isFrozen } from '../freeze.ts';
 import { adoptedDecision, briefDecision, type HeadlineText } from './headline.ts';
 import { startingLine } from './starting.ts';
-import { islandStatus, lastChance, leaderObstacle, noIslandCan } from './islands.ts';
-import { leaderOf, successorOf, termOf } from './leader.ts';
-import { linkWordings } from './link-changes.ts';
+import { islandStatus, lastChance, leaderObstacle, noIslandCan } from '../network/islands.ts';
+import { leaderOf, successorOf, termOf } from '../leader.ts';
+import { linkWordings } from '../network/link-changes.ts';
 import { overwriteLine } from './overwrite.ts';
 import { leaderProgress, phaseSentences, slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
-import { latestDecision, slotInFocus } from './slots.ts';
+import { latestDecision, slotInFocus } from '../slots.ts';
 import { causeSentence, isAskersOwn, stallOn, type Causes } from './stall.ts';
-import { slotWord } from './words.ts';
-import { lastSlotOf } from './proposal-slot.ts';
-import { stuckOf } from './voters.ts';
+import { slotWord } from '../words.ts';
+import { lastSlotOf } from '../proposal-slot.ts';
+import { stuckOf } from '../voters.ts';
 
 /** The most characters in a headline. Its type is sized so that they fit on one line. */
 export const HEADLINE_MAX = 70;

@@ -8,21 +8,21 @@ import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';
 import { adoptionIn, isOthers } from './adoption.ts';
 import { conflictOf, isDecided, knowersOf, knowIt, onlyBelieved } from './chosen.ts';
-import { clusterOf, faceIn } from './cluster.ts';
+import { clusterOf, faceIn } from '../cluster.ts';
 import { hasteHint, unlabelledLine } from './deciding-line.ts';
-import { carrierOf } from './entries.ts';
-import { canStill, finishingOn } from './finishing.ts';
-import { groundsOf, quorumVoted, type Grounds } from './grounds.ts';
-import { islandStatus, lastChance, leaderObstacle, noIslandCan } from './islands.ts';
-import { leaderOf } from './leader.ts';
+import { carrierOf } from '../entries.ts';
+import { canStill, finishingOn } from '../network/finishing.ts';
+import { groundsOf, quorumVoted, type Grounds } from '../grounds.ts';
+import { islandStatus, lastChance, leaderObstacle, noIslandCan } from '../network/islands.ts';
+import { leaderOf } from '../leader.ts';
 import { overwriteLine } from './overwrite.ts';
 import { adopted, adoptionReason, althoughWanted, leadersAdoption, ownValue, slotSuffix } from './phases.ts';
 import { failureLine, programLine } from './program-line.ts';
-import { repeatText } from './repeats.ts';
-import { isSlotRecent, tallyAt } from './slots.ts';
+import { repeatText } from '../repeats.ts';
+import { isSlotRecent, tallyAt } from '../slots.ts';
 import { causeReason, causeSentence, isAskersOwn, obstacleIn, stallOn, type Causes } from './stall.ts';
 import { startingLine } from './starting.ts';
-import { quorumsOf, stuckOf, votersOf } from './voters.ts';
+import { quorumsOf, stuckOf, votersOf } from '../voters.ts';
 import {
   abridged,
   commandClause,
@@ -35,7 +35,7 @@ import {
   shortened,
   slotWord,
   withoutSameStart,
-} from './words.ts';
+} from '../words.ts';
 import { waitsForDisk } from '#cluster/disk/saves.ts';
 
 export interface HeadlineText {

@@ -9,7 +9,7 @@ import type { TraceStep } from '#protocols/kit/trace.ts';
 import { clientIn } from '#protocols/log-service/hand/standing.ts';
 import type { LogRequest } from '#protocols/log-service/log-request.ts';
 import { actingServer, hasLogSteps, hasRequestSteps } from './acting-server.ts';
-import { leaderOf } from './leader.ts';
+import { leaderOf } from '../leader.ts';
 import type { CommandInput } from '#cluster/commands/moves.ts';
 
 /** Returns the step of a trace that does what a command does; `null` if a trace cannot say it. */
