@@ -5,9 +5,9 @@ import { createApp } from 'vue';
 import App from './App.vue';
 import { features } from './features.ts';
 import { installFeatures } from './lib/installed-features.ts';
-import { useBranches } from './stores/branches.ts';
+import { useBranches } from './stores/time/branches.ts';
 import { useFiles } from './stores/files.ts';
-import { useTimeline } from './stores/timeline.ts';
+import { useTimeline } from './stores/time/timeline.ts';
 import { useRun } from './stores/run.ts';
 import './design/index.css';
 

@@ -2,7 +2,7 @@
 import { onUnmounted, watch } from 'vue';
 import { mainMessages, menuActions } from '#entry/window/contract.ts';
 import { stableList } from '../lib/stable.ts';
-import { useByHand } from '../stores/by-hand.ts';
+import { useByHand } from '../stores/by-hand/by-hand.ts';
 import { useActions } from './actions.ts';
 
 export function useMenuBar(): void {

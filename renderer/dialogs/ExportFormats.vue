@@ -7,7 +7,7 @@ import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
-import { usePlaces } from '../stores/places.ts';
+import { usePlaces } from '../stores/time/places.ts';
 import { hostHas } from '../lib/host.ts';
 import { useShownLesson } from '../stores/shown-lesson.ts';
 

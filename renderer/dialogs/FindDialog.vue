@@ -8,7 +8,7 @@ import UiDialog from '../components/UiDialog.vue';
 import UiKeys from '../components/UiKeys.vue';
 import { isTouch } from '../lib/pointer.ts';
 import { useFiles } from '../stores/files.ts';
-import { useTimeline } from '../stores/timeline.ts';
+import { useTimeline } from '../stores/time/timeline.ts';
 import { useShownLesson } from '../stores/shown-lesson.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { usePeriods } from '../stores/periods.ts';

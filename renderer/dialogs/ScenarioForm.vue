@@ -9,7 +9,7 @@ import { useFiles } from '../stores/files.ts';
 import { useRun } from '../stores/run.ts';
 import { useDocumentDialog } from './use-document-dialog.ts';
 import { useDialogDraft } from '../stores/drafts.ts';
-import { usePlaces } from '../stores/places.ts';
+import { usePlaces } from '../stores/time/places.ts';
 
 const emit = defineEmits<{ close: [] }>();
 

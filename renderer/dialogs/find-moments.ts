@@ -12,7 +12,7 @@ import { slotWord, withoutClient } from '#view/model/words.ts';
 import { afterEvent, NO_STEPS, placeOfStep, placeText } from '#cluster/world/place.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { typedMoment } from './typed-moment.ts';
-import type { useTimeline } from '../stores/timeline.ts';
+import type { useTimeline } from '../stores/time/timeline.ts';
 import type { useRun } from '../stores/run.ts';
 import type { PaletteEntry } from './palette-entry.ts';
 

@@ -2,7 +2,7 @@
 /** Shows the pointer's trail and the pressed keys during a presentation. */
 import { onMounted, onUnmounted, ref, shallowRef } from 'vue';
 import { keyNames } from '../actions/keys.ts';
-import { useLecture } from '../stores/lecture.ts';
+import { useLecture } from '../stores/by-hand/lecture.ts';
 import { pointIn } from '../lib/scale.ts';
 
 /** How long a trail point and a key stay visible. */

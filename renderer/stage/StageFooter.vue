@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import ActionButton from '../components/ActionButton.vue';
-import { useByHand } from '../stores/by-hand.ts';
+import { useByHand } from '../stores/by-hand/by-hand.ts';
 import { useRun } from '../stores/run.ts';
 import { useUi } from '../stores/ui.ts';
 import HoldBar from './packets/HoldBar.vue';

@@ -2,7 +2,7 @@
 /** The run's open note, and the votes on its last question, placed on the stage. */
 import { computed, useTemplateRef } from 'vue';
 import NoteCard from '../components/NoteCard.vue';
-import { useByHand } from '../stores/by-hand.ts';
+import { useByHand } from '../stores/by-hand/by-hand.ts';
 import { useMembers } from '../stores/members.ts';
 import { useNotes } from '../stores/notes.ts';
 import { useUi } from '../stores/ui.ts';

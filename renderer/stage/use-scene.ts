@@ -16,7 +16,7 @@ import type { Phase } from '#protocols/kit/votes/quorum.ts';
 import { packetInks, PLAIN_INK } from '#view/picture/inks.ts';
 import { useCone } from '../stores/cone.ts';
 import { useSelection } from '../stores/selection.ts';
-import { useTimeline } from '../stores/timeline.ts';
+import { useTimeline } from '../stores/time/timeline.ts';
 import { usePacketKinds } from '../stores/packet-kinds.ts';
 import { useRun } from '../stores/run.ts';
 import { useTrace } from '../stores/trace.ts';

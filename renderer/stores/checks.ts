@@ -6,7 +6,7 @@ import { useRun } from './run.ts';
 import { useShownLesson } from './shown-lesson.ts';
 import { useUi } from './ui.ts';
 import { isHarm } from '#view/model/headline/disaster.ts';
-import { usePlaces } from './places.ts';
+import { usePlaces } from './time/places.ts';
 
 export interface CheckState extends GroupedCheck {
   /** The check's violations up to the shown moment, in order. */

@@ -4,13 +4,13 @@ import { computed, shallowRef, watch } from 'vue';
 import { readStored } from '#protocols/program/stored-text.ts';
 import { isSameRun } from '../run/same-run.ts';
 import { useChecks } from './checks.ts';
-import { useTimeline } from './timeline.ts';
+import { useTimeline } from './time/timeline.ts';
 import { useShownLesson } from './shown-lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
 import { useWhy } from './why.ts';
-import { useByHand } from './by-hand.ts';
-import { useStepEditor } from './step-editor.ts';
+import { useByHand } from './by-hand/by-hand.ts';
+import { useStepEditor } from './by-hand/step-editor.ts';
 
 export const useColumn = defineStore('column', () => {
   const run = useRun();

@@ -12,7 +12,7 @@ import type { Linearization } from '#cluster/checks/linearizability/linearizatio
 import { layOut, type HistoryPicture } from '#view/history/layout.ts';
 import type { IpcResult } from '#session/contract/contract.ts';
 import { useBridge } from '../run/bridge.ts';
-import { useTimeline } from './timeline.ts';
+import { useTimeline } from './time/timeline.ts';
 import { useShownLesson } from './shown-lesson.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';

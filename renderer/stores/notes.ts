@@ -9,12 +9,12 @@ import { noteReached } from '#view/model/notes.ts';
 import { placeOfStep } from '#cluster/world/place.ts';
 import { eventsUpTo } from '../run/past.ts';
 import { createNotebook, type NotePlace } from './notebook.ts';
-import { useTimeline } from './timeline.ts';
+import { useTimeline } from './time/timeline.ts';
 import { useRun } from './run.ts';
 import { useUi } from './ui.ts';
-import { useFuture } from './future.ts';
+import { useFuture } from './time/future.ts';
 import { isSameRun } from '../run/same-run.ts';
-import { usePlaces } from './places.ts';
+import { usePlaces } from './time/places.ts';
 
 /** While the run plays, a note closes after `READ_MS` plus `READ_LETTER_MS` per letter, in wall time. */
 const READ_MS = 5000;

@@ -6,8 +6,8 @@ import { countUpTo } from '#util/bisect.ts';
 import { sameJson } from '#util/json.ts';
 import { useBridge } from '../run/bridge.ts';
 import { useComparisonHost } from '../run/comparison-host.ts';
-import { useShownPlace, type ShownPlace } from './shown-place.ts';
-import { usePlaces } from './places.ts';
+import { useShownPlace, type ShownPlace } from './time/shown-place.ts';
+import { usePlaces } from './time/places.ts';
 import { useRun } from './run.ts';
 
 export const usePeriods = defineStore('periods', () => {

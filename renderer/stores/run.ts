@@ -32,7 +32,7 @@ import { stableList } from '../lib/stable.ts';
 import { scheduleCommit, throttleTextUpdates } from '../run/text-updates.ts';
 import { runTraits } from './run-traits.ts';
 import { useUi } from './ui.ts';
-import { useFuture } from './future.ts';
+import { useFuture } from './time/future.ts';
 
 type CommandInput = WindowArgument<'session:command'>;
 

@@ -4,7 +4,7 @@ import { createApp, shallowReactive } from 'vue';
 import type { SynodBridge } from '#entry/window/contract.ts';
 import { bridgeKey } from '#renderer/run/bridge.ts';
 import { comparisonHostKey, type ComparisonHost } from '#renderer/run/comparison-host.ts';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 import { useWhy } from '#renderer/stores/why.ts';

@@ -3,7 +3,7 @@ import { CircleCheck, CircleHelp, CircleX, Hourglass } from '@lucide/vue';
 import { computed } from 'vue';
 import { historyStateOf } from '#cluster/checks/linearizability/answered.ts';
 import { useChecks } from '#renderer/stores/checks.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useLinearizability } from '#renderer/stores/linearizability.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';

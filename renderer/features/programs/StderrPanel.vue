@@ -4,7 +4,7 @@ import { readStored } from '#protocols/program/stored-text.ts';
 import { idOf, nameOf } from '#protocols/kit/protocol.ts';
 import UiSelect from '#renderer/components/UiSelect.vue';
 import { useChecks } from '#renderer/stores/checks.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { throttled } from '#renderer/lib/throttle.ts';
 import LowerTools from '#renderer/panels/lower/LowerTools.vue';

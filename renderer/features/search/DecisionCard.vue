@@ -5,11 +5,11 @@ import { computed } from 'vue';
 import type { ChosenWorld } from '#cluster/world/world.ts';
 import NodeText from '#renderer/components/NodeText.vue';
 import { useDecisions } from './decisions.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { readable } from '#view/model/words.ts';
 import { useOutlook } from './outlook.ts';
-import { usePlaces } from '#renderer/stores/places.ts';
+import { usePlaces } from '#renderer/stores/time/places.ts';
 
 const props = defineProps<{ chosen: ChosenWorld }>();
 

@@ -3,10 +3,10 @@
 import { computed } from 'vue';
 import { readable } from '#view/model/words.ts';
 import { useDecisions } from './decisions.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { trackXOf } from '#renderer/panels/timeline/mark-clusters.ts';
-import { usePlaces } from '#renderer/stores/places.ts';
+import { usePlaces } from '#renderer/stores/time/places.ts';
 
 const props = defineProps<{ total: number; width: number }>();
 

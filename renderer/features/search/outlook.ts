@@ -8,10 +8,10 @@ import { ANSWER_FIRST } from '#view/model/withheld.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import { useComparisonHost } from '#renderer/run/comparison-host.ts';
 import { useFiles } from '#renderer/stores/files.ts';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useSelection } from '#renderer/stores/selection.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useUi } from '#renderer/stores/ui.ts';
 import { useWhy } from '#renderer/stores/why.ts';
 

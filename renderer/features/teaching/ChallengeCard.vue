@@ -10,7 +10,7 @@ import { asSentences } from '#view/model/moment-text.ts';
 import ExpectationIcon from '#renderer/components/ExpectationIcon.vue';
 import { scrollToShow } from '#renderer/lib/embedded.ts';
 import { forPointer } from '#renderer/lib/pointer.ts';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { useFiles } from '#renderer/stores/files.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';

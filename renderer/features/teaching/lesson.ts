@@ -8,7 +8,7 @@ import type { LessonView } from '#features/teaching/window/contract.ts';
 import { stepToResume } from '#features/teaching/window/progress.ts';
 import type { WindowArgument } from '#entry/window/contract.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { useProgress } from './progress.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useShownLesson } from '#renderer/stores/shown-lesson.ts';

@@ -2,7 +2,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { ChallengeStatus } from '#features/teaching/challenge/verdict.ts';
 import { nextWait } from '#cluster/execute/challenge-rules.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
-import { useBranches } from '#renderer/stores/branches.ts';
+import { useBranches } from '#renderer/stores/time/branches.ts';
 import { useProgress } from './progress.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { throttled } from '#renderer/lib/throttle.ts';

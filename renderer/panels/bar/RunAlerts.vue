@@ -3,7 +3,7 @@
 import { ListChecks, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { exactnessOf, expectationsText } from '../../actions/status-actions.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 

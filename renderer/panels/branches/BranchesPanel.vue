@@ -9,10 +9,10 @@ import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
 import IconButton from '../../components/IconButton.vue';
 import { countText } from '#view/model/moment-text.ts';
-import { useBranches } from '../../stores/branches.ts';
+import { useBranches } from '../../stores/time/branches.ts';
 import { useRun } from '../../stores/run.ts';
 import { treeRows } from './tree.ts';
-import { useFuture } from '../../stores/future.ts';
+import { useFuture } from '../../stores/time/future.ts';
 
 const ROW_HEIGHT = 64;
 const COLUMN = 16;

@@ -10,7 +10,7 @@ import UiDialog from '#renderer/components/UiDialog.vue';
 import UiSelect from '#renderer/components/UiSelect.vue';
 import { decisionsText, slotWord } from '#view/model/words.ts';
 import { readable } from '#protocols/kit/face/face.ts';
-import { useBranches } from '#renderer/stores/branches.ts';
+import { useBranches } from '#renderer/stores/time/branches.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useDocumentDialog } from '#renderer/dialogs/use-document-dialog.ts';
 import BranchResults from './BranchResults.vue';

@@ -3,7 +3,7 @@ import { Check, ChevronRight, History, TriangleAlert } from '@lucide/vue';
 import { computed, nextTick, ref, watch } from 'vue';
 import type { CheckState } from '../../stores/checks.ts';
 import ViolationDetails from './ViolationDetails.vue';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { scrollToShow } from '../../lib/embedded.ts';
 
 const props = defineProps<{ check: CheckState; open: boolean }>();

@@ -13,7 +13,7 @@ import WithheldNote from '../../components/WithheldNote.vue';
 import { scrollToShow } from '../../lib/embedded.ts';
 import { useChecks, type CheckState } from '../../stores/checks.ts';
 import { useRun } from '../../stores/run.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useUi } from '../../stores/ui.ts';
 import CheckRow from './CheckRow.vue';
 import ExpectationList from './ExpectationList.vue';

@@ -2,12 +2,12 @@
 import { computed } from 'vue';
 import type { ViolationWorld } from '#cluster/world/world.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { sentenceParts } from '../log/sentences.ts';
 import { useEventSentences } from './event-sentences.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const props = defineProps<{ violation: ViolationWorld }>();
 

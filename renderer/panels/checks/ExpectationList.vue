@@ -2,7 +2,7 @@
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 
 const timeline = useTimeline();
 

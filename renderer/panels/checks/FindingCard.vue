@@ -4,7 +4,7 @@ import { TriangleAlert, X } from '@lucide/vue';
 import IconButton from '../../components/IconButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useFiles } from '../../stores/files.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 

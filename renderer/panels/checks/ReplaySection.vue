@@ -5,7 +5,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { exactnessOf } from '../../actions/status-actions.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import { countText } from '#view/model/moment-text.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { differingParts } from './differing-parts.ts';
 

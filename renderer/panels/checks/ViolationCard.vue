@@ -11,7 +11,7 @@ import UiTip from '../../components/UiTip.vue';
 import { consequenceOf, isHarm } from '#view/model/headline/disaster.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 import CorrectionNote from './CorrectionNote.vue';

@@ -6,7 +6,7 @@ import type { ViolationWorld } from '#cluster/world/world.ts';
 import IconButton from '../../components/IconButton.vue';
 import UiTip from '../../components/UiTip.vue';
 import { useChecks } from '../../stores/checks.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import CorrectionNote from './CorrectionNote.vue';
 import EventsBehind from './EventsBehind.vue';
 import { factsText, useViolationLocationText } from './violation-text.ts';

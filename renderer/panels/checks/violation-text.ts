@@ -4,7 +4,7 @@ import { capital } from '#util/format.ts';
 import { slotWord } from '#view/model/words.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { useRun } from '../../stores/run.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 /** Returns a formatter for a violation's location: `slot 2 · 3.201 s · event 214`. */
 export function useViolationLocationText(): (violation: ViolationWorld) => string {

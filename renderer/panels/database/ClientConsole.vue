@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import UiSelect from '../../components/UiSelect.vue';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useDatabase } from '../../stores/database.ts';
 import { useRun } from '../../stores/run.ts';
 import RunFieldset from '../settings/RunFieldset.vue';

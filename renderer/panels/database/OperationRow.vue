@@ -7,7 +7,7 @@ import { latencyText } from '#util/format.ts';
 import { useRun } from '../../stores/run.ts';
 import type { ParsedOperation } from './operations.ts';
 import type { WaitExplanation } from './waiting.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const props = defineProps<{
   asked: ParsedOperation;

@@ -16,7 +16,7 @@ import ZoomButtons from '../../components/ZoomButtons.vue';
 import UiTip from '../../components/UiTip.vue';
 import { paintShapes } from '../../lib/shape-painter.ts';
 import { useCone } from '../../stores/cone.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { usePacketKinds } from '../../stores/packet-kinds.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
@@ -30,7 +30,7 @@ import LowerTools from '../lower/LowerTools.vue';
 import ConeBar from './ConeBar.vue';
 import { targetAt, targetsOf, type DiagramTarget } from './targets.ts';
 import { useDiagramView } from './use-diagram-view.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const TIP_WIDTH = 300;
 const TIP_GAP = 14;

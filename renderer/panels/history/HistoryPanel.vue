@@ -3,11 +3,11 @@ import { onMounted, onUnmounted } from 'vue';
 import { historyBefore } from '#cluster/checks/linearizability/history.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiEmpty from '../../components/UiEmpty.vue';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import HistoryChart from './HistoryChart.vue';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const { shown = true } = defineProps<{ shown?: boolean }>();
 

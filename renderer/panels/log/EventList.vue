@@ -5,7 +5,7 @@ import type { LogRow } from '#view/text/log.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { useFixedRows } from '../../lib/fixed-rows.ts';
 import { countText } from '#view/model/moment-text.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useSelection } from '../../stores/selection.ts';
 import { useStage } from '../../stores/stage.ts';

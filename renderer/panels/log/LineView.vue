@@ -6,7 +6,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { LineText } from '#view/model/node-log/line-text.ts';
 import type { LineKind } from '#view/model/node-log/line.ts';
 import { ANSWER_FIRST, withheldSentence } from '#view/model/withheld.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { useRun } from '../../stores/run.ts';
 import SentenceText from './SentenceText.vue';
 

@@ -7,7 +7,7 @@ import { withheldSentence } from '#view/model/withheld.ts';
 import { useRun } from '../../stores/run.ts';
 import { logGroupStyles } from './groups.ts';
 import SentenceText from './SentenceText.vue';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const props = defineProps<{
   row: LogRow;

@@ -4,7 +4,7 @@ import { countText } from '#view/model/moment-text.ts';
 import { useFiles } from '../../stores/files.ts';
 import { useRun } from '../../stores/run.ts';
 import type { LogIndex } from './log-index.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const COPIED_MAX = 20_000;
 

@@ -10,9 +10,9 @@ import TextMenu from '../../components/TextMenu.vue';
 import { usePictureOffers } from '../../components/use-picture-offers.ts';
 import { canvasOf } from '../../lib/tokens.ts';
 import { useBridge } from '../../run/bridge.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { useRun } from '../../stores/run.ts';
-import { useShownPlace } from '../../stores/shown-place.ts';
+import { useShownPlace } from '../../stores/time/shown-place.ts';
 import LowerTools from '../lower/LowerTools.vue';
 import ServiceChart from './ServiceChart.vue';
 

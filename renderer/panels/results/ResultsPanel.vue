@@ -8,7 +8,7 @@ import { useFindable } from '../../actions/findable.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import TextMenu from '../../components/TextMenu.vue';
 import { onDemand } from '../../lib/on-demand.ts';
-import { useBranches } from '../../stores/branches.ts';
+import { useBranches } from '../../stores/time/branches.ts';
 import { useFiles } from '../../stores/files.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';

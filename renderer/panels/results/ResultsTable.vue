@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { periodColumns, periodLines } from '#view/results/period-table.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import PeriodTable from './PeriodTable.vue';
 import { useLatestPeriods } from './use-latest-periods.ts';
 

@@ -2,7 +2,7 @@
 /** The steps that a cell of the rows offers By hand. */
 import { DropdownMenuContent, DropdownMenuItem, DropdownMenuPortal, DropdownMenuRoot } from 'reka-ui';
 import type { CellOffer } from '#view/stage/rows/attempts/controls.ts';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useUi } from '../../stores/ui.ts';
 
 defineProps<{ offers: readonly CellOffer[]; anchor: HTMLElement }>();

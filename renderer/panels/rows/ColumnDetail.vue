@@ -21,7 +21,7 @@ import { useSelection } from '../../stores/selection.ts';
 import { useWhy } from '../../stores/why.ts';
 import RowsAside from './RowsAside.vue';
 import SlotTable from './SlotTable.vue';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const run = useRun();
 const places = usePlaces();

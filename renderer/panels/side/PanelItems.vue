@@ -3,10 +3,10 @@
 import { DropdownMenuItem, DropdownMenuSeparator } from 'reka-ui';
 import { capital } from '#util/format.ts';
 import ActionItem from '../../components/ActionItem.vue';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useChecks } from '../../stores/checks.ts';
 import { useColumn } from '../../stores/column.ts';
-import { useStepEditor } from '../../stores/step-editor.ts';
+import { useStepEditor } from '../../stores/by-hand/step-editor.ts';
 import { useUi } from '../../stores/ui.ts';
 
 const ui = useUi();

@@ -7,7 +7,7 @@ import { whyNotStep } from '#cluster/world/by-hand/world-view.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import MenuButton from '../../components/MenuButton.vue';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useMembers } from '../../stores/members.ts';
 import { useRun } from '../../stores/run.ts';
 import { kitNamed } from '#protocols/kits.ts';

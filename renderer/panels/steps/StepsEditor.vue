@@ -4,9 +4,9 @@ import { computed, onMounted, shallowRef, useTemplateRef } from 'vue';
 import { isScenarioText, splitCluster } from '#view/model/by-hand/step-draft.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { votersOf } from '#view/model/voters.ts';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
-import { useStepEditor } from '../../stores/step-editor.ts';
+import { useStepEditor } from '../../stores/by-hand/step-editor.ts';
 import { moveFocus } from '../../lib/embedded.ts';
 
 const run = useRun();

@@ -4,10 +4,10 @@ import { computed, nextTick, onMounted, onUnmounted, useTemplateRef, watch } fro
 import ActionButton from '../../components/ActionButton.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useSize } from '../../lib/use-size.ts';
-import { useActing } from '../../stores/acting.ts';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useActing } from '../../stores/by-hand/acting.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
-import { useStepEditor } from '../../stores/step-editor.ts';
+import { useStepEditor } from '../../stores/by-hand/step-editor.ts';
 import { useUi } from '../../stores/ui.ts';
 import NextStep from './NextStep.vue';
 import StepAsides from './StepAsides.vue';

@@ -9,11 +9,11 @@ import ExpectationIcon from '../../components/ExpectationIcon.vue';
 import ExpectationWarning from '../../components/ExpectationWarning.vue';
 import NodeText from '../../components/NodeText.vue';
 import { useFiles } from '../../stores/files.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useNotes } from '../../stores/notes.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { useRun } from '../../stores/run.ts';
-import { useFuture } from '../../stores/future.ts';
+import { useFuture } from '../../stores/time/future.ts';
 
 const NEXT_MAX = 3;
 

@@ -7,7 +7,7 @@ import type { Period } from '#cluster/results/period.ts';
 import { isVerdict } from '#view/model/node-log/brief-line.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import BriefLines from '../log/BriefLines.vue';
 import { useUnfolded } from './use-unfolded.ts';
 import { scrollToShow } from '../../lib/embedded.ts';

@@ -7,7 +7,7 @@ import { stableList } from '../../lib/stable.ts';
 import { useNotes } from '../../stores/notes.ts';
 import { usePeriods } from '../../stores/periods.ts';
 import { useRun } from '../../stores/run.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import LiveLog from '../log/LiveLog.vue';
 import { useLatestPeriods } from '../results/use-latest-periods.ts';
 import StoryChapter from './StoryChapter.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The bottom bar of a presentation By hand. It shows the progress, and its controls only when they are wanted. */
 import ActionButton from '../../components/ActionButton.vue';
-import { useByHand } from '../../stores/by-hand.ts';
-import { useLecture } from '../../stores/lecture.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
+import { useLecture } from '../../stores/by-hand/lecture.ts';
 import { useRun } from '../../stores/run.ts';
 import NextStep from '../steps/NextStep.vue';
 import PlaybackControls from './PlaybackControls.vue';

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** The virtual clock. It is a separate component, so that its updates re-render nothing else. */
 import { computed, shallowRef, watch } from 'vue';
-import { useByHand } from '../../stores/by-hand.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { useRun } from '../../stores/run.ts';
 import { throttledTogether } from '../../lib/throttle.ts';
 

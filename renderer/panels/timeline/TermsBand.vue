@@ -3,13 +3,13 @@
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { termInk } from '#view/picture/inks.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { scaledContextOf, useTokens } from '../../lib/tokens.ts';
 import { onResize } from '../../lib/use-size.ts';
 import { trackXOf } from './mark-clusters.ts';
 import { TermMemory, type TermSpan } from './terms.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { pointIn } from '../../lib/scale.ts';
 
 const props = defineProps<{

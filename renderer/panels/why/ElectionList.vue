@@ -4,7 +4,7 @@ import { campaignTime } from '#view/model/why/campaigns.ts';
 import NodeText from '../../components/NodeText.vue';
 import { useRun } from '../../stores/run.ts';
 import { useWhy } from '../../stores/why.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 
 const PAGE = 5;
 

@@ -9,14 +9,14 @@ import NodeText from '../../components/NodeText.vue';
 import IconButton from '../../components/IconButton.vue';
 import { slotInFocus } from '#view/model/slots.ts';
 import { useFiles } from '../../stores/files.ts';
-import { useTimeline } from '../../stores/timeline.ts';
+import { useTimeline } from '../../stores/time/timeline.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTrace } from '../../stores/trace.ts';
 import { useUi } from '../../stores/ui.ts';
 import { useWhy } from '../../stores/why.ts';
 import ElectionList from './ElectionList.vue';
 import type { Reason } from '#view/model/why/reason.ts';
-import { usePlaces } from '../../stores/places.ts';
+import { usePlaces } from '../../stores/time/places.ts';
 import { featureParts } from '../../lib/installed-features.ts';
 
 const run = useRun();

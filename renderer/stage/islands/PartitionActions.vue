@@ -10,7 +10,7 @@ import { offerRect } from '#view/stage/layout/offer.ts';
 import { useStaleWrite } from '../../actions/stale-write.ts';
 import ActionButton from '../../components/ActionButton.vue';
 import UiTip from '../../components/UiTip.vue';
-import { useActing } from '../../stores/acting.ts';
+import { useActing } from '../../stores/by-hand/acting.ts';
 import { useShownLesson } from '../../stores/shown-lesson.ts';
 
 const props = defineProps<{ layout: StageLayout; cards: readonly NodeCard[]; heal: Point | null }>();

@@ -5,7 +5,7 @@ import { computed, reactive } from 'vue';
 import { stepForPacket } from '#cluster/world/by-hand/world-view.ts';
 import type { Inbox } from '#view/model/by-hand/inboxes.ts';
 import NodeText from '../../components/NodeText.vue';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
 
 const props = defineProps<{ name: string; inbox: Inbox | null }>();

@@ -4,10 +4,10 @@ import { computed } from 'vue';
 import { progressText, slideOf } from '#view/model/by-hand/slide.ts';
 import { widthOf } from '#view/stage/nodes/fit-text.ts';
 import NodeText from '../../components/NodeText.vue';
-import { useByHand } from '../../stores/by-hand.ts';
-import { useLecture } from '../../stores/lecture.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
+import { useLecture } from '../../stores/by-hand/lecture.ts';
 import { useRun } from '../../stores/run.ts';
-import { useWhatIf } from '../../stores/what-if.ts';
+import { useWhatIf } from '../../stores/by-hand/what-if.ts';
 
 const run = useRun();
 const byHand = useByHand();

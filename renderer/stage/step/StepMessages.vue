@@ -6,7 +6,7 @@ import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { StepPicture } from '#view/stage/step/picture.ts';
 import { drawArrows } from '#view/stage/svg/draw-step.ts';
 import SvgLayers from '../../panels/rows/SvgLayers.vue';
-import { useByHand } from '../../stores/by-hand.ts';
+import { useByHand } from '../../stores/by-hand/by-hand.ts';
 import { useRun } from '../../stores/run.ts';
 import NodeInbox from './NodeInbox.vue';
 

@@ -7,7 +7,7 @@ import MutantChip from '#renderer/panels/bar/MutantChip.vue';
 import { useActions } from '#renderer/actions/actions.ts';
 import { clusterMarks } from '#renderer/panels/timeline/mark-clusters.ts';
 import { Announcer } from '#renderer/stage/announcements.ts';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { useChecks } from '#renderer/stores/checks.ts';
 import { mutantOf } from '#view/text/checks.ts';
 import type { ViolationWorld } from '#cluster/world/world.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { useLesson } from '#renderer/features/teaching/lesson.ts';
 import { useOwnValue } from '#renderer/stores/own-value.ts';
 import { leaderOf } from '#view/model/leader.ts';

@@ -9,7 +9,7 @@ import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { placeBands } from '#renderer/panels/timeline/bands.ts';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { usePanes } from '#renderer/stores/panes.ts';
 import { usePeriods } from '#renderer/stores/periods.ts';
 import { protocols } from '#protocols/kits.ts';

@@ -11,7 +11,7 @@ import DecisionMarks from '#renderer/features/search/DecisionMarks.vue';
 import WhyPanel from '#renderer/panels/why/WhyPanel.vue';
 import StageNote from '#renderer/stage/StageNote.vue';
 import { useCone } from '#renderer/stores/cone.ts';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
 import { useTrace } from '#renderer/stores/trace.ts';
 import { useWhy } from '#renderer/stores/why.ts';

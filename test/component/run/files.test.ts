@@ -8,7 +8,7 @@ import RecoveryCard from '#renderer/dialogs/RecoveryCard.vue';
 import ExportDialog from '#renderer/dialogs/ExportDialog.vue';
 import RunAlerts from '#renderer/panels/bar/RunAlerts.vue';
 import RunMenu from '#renderer/panels/bar/RunMenu.vue';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { sessionText } from '#cluster/run-file/journal.ts';
 import { library } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';

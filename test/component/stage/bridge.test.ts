@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
-import { useBranches } from '#renderer/stores/branches.ts';
+import { useBranches } from '#renderer/stores/time/branches.ts';
 import { advanceClock, one, play, settled, type TestScene } from '../support/mounting.ts';
 import { clearStage, drag, node, placeOf, pointer, stage, stubStageLayout } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { useSelection } from '#renderer/stores/selection.ts';
 import { looks, slideLooks } from '#view/stage/layout/look.ts';
 import { cardOf, cardsOf } from '#view/stage/nodes/cards.ts';

@@ -1,4 +1,4 @@
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { afterEach, expect, it } from 'vitest';
 import { headCountText, islandStatus } from '#view/model/network/islands.ts';
 import { slotInFocus, tallyAt } from '#view/model/slots.ts';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { useStage } from '#renderer/stores/stage.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { one, play, settled, advanceClock, type TestScene } from '../support/mounting.ts';
 import { clearStage, stubStageLayout, placeOf, pointer, stage } from './stage-scene.ts';
 import { SLOW } from '../../support/tiers.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { usePacketKinds } from '#renderer/stores/packet-kinds.ts';
 import type { PaxosSlot } from '#protocols/paxos-family/view.ts';
 import { one, play, press, settled, advanceClock } from '../support/mounting.ts';

@@ -13,7 +13,7 @@ import TaskPanel from '#renderer/panels/side/TaskPanel.vue';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
 import { useLinearizability } from '#renderer/stores/linearizability.ts';
 import { useDatabase } from '#renderer/stores/database.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { stuckText } from '#protocols/program/stored-text.ts';
 import { clear, one, scene, show, advanceClock } from '../../support/mounting.ts';
 import { memoryPrograms, type Line } from '#test/support/memory-programs.ts';

@@ -16,8 +16,8 @@ import {
   type TestScene,
 } from '../../support/mounting.ts';
 import { clearStage, drag, pointer, stubStageLayout } from '../../stage/stage-scene.ts';
-import { useByHand } from '#renderer/stores/by-hand.ts';
-import { useTimeline } from '#renderer/stores/timeline.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
+import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { LATE_ACCEPT } from '#test/support/homework.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { gradeText } from '#test/support/challenges.ts';

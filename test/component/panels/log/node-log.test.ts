@@ -5,7 +5,7 @@ import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { useLineWindow } from '#renderer/panels/log/use-line-window.ts';
 import NodePanel from '#renderer/panels/side/NodePanel.vue';
 import SidePanel from '#renderer/panels/side/SidePanel.vue';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { logLines, unfoldLine } from '../../support/unfold-story.ts';

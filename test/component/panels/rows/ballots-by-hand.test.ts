@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';

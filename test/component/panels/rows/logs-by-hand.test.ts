@@ -1,7 +1,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import NextStep from '#renderer/panels/steps/NextStep.vue';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { useDatabase } from '#renderer/stores/database.ts';
 import { isTouch } from '#renderer/lib/pointer.ts';
 import { controlAt } from '#renderer/panels/rows/control-cells.ts';

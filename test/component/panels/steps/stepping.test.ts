@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { useActions } from '#renderer/actions/actions.ts';
-import { useStepping } from '#renderer/stores/stepping.ts';
+import { useStepping } from '#renderer/stores/time/stepping.ts';
 import { one, settled, type TestScene } from '../../support/mounting.ts';
 import { clearStage, stage, stubStageLayout } from '../../stage/stage-scene.ts';
 

@@ -9,7 +9,7 @@ import { isStuck } from '#view/model/why/stuck.ts';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
-import { useFuture } from '#renderer/stores/future.ts';
+import { useFuture } from '#renderer/stores/time/future.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
 import { eventually } from '#test/support/eventually.ts';
 import { flushThrottled, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';

@@ -9,8 +9,8 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import ProtocolPanel from '#renderer/panels/settings/ProtocolPanel.vue';
 import NextStep from '#renderer/panels/steps/NextStep.vue';
 import StageNote from '#renderer/stage/StageNote.vue';
-import { useByHand } from '#renderer/stores/by-hand.ts';
-import { useLecture } from '#renderer/stores/lecture.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
+import { useLecture } from '#renderer/stores/by-hand/lecture.ts';
 import { advanceClock, one, play, settled, show, type TestScene } from '../../support/mounting.ts';
 import { clearStage, stage, stubStageLayout } from '../../stage/stage-scene.ts';
 

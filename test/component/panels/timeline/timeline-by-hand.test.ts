@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import TimelineStrip from '#renderer/panels/timeline/TimelineStrip.vue';
-import { useByHand } from '#renderer/stores/by-hand.ts';
+import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { clear, flushThrottled, one, scene, settled, show } from '../../support/mounting.ts';
 
 afterEach(clear);

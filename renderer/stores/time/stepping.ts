@@ -4,9 +4,9 @@ import { computed, shallowRef, watch } from 'vue';
 import type { LogRow } from '#view/text/log.ts';
 import { partitionPoint } from '#util/bisect.ts';
 import { newsIn, deliveriesText, nodeStepText, type StepRows } from '#view/model/step-text.ts';
-import { useBridge } from '../run/bridge.ts';
-import { usePacketKinds } from './packet-kinds.ts';
-import { useRun } from './run.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { usePacketKinds } from '../packet-kinds.ts';
+import { useRun } from '../run.ts';
 import { useTimeline } from './timeline.ts';
 
 /** How many events on either side of a moment are searched for a step. */

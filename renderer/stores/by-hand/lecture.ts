@@ -2,11 +2,11 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { readingMs, slideOf } from '#view/model/by-hand/slide.ts';
-import { useFuture } from './future.ts';
-import { useNotes } from './notes.ts';
-import { useRun } from './run.ts';
-import { useTimeline } from './timeline.ts';
-import { useUi } from './ui.ts';
+import { useFuture } from '../time/future.ts';
+import { useNotes } from '../notes.ts';
+import { useRun } from '../run.ts';
+import { useTimeline } from '../time/timeline.ts';
+import { useUi } from '../ui.ts';
 
 /** The speed of a walk at `max`. */
 const FASTEST = 64;

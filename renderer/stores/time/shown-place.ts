@@ -2,8 +2,8 @@
 import { computed, onScopeDispose, watch } from 'vue';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { sameJson } from '#util/json.ts';
-import { throttledTogether } from '../lib/throttle.ts';
-import { useRun } from './run.ts';
+import { throttledTogether } from '../../lib/throttle.ts';
+import { useRun } from '../run.ts';
 import { useTimeline } from './timeline.ts';
 
 export type ShownPlace = RunPlace & { readonly run: number };

@@ -11,16 +11,16 @@ import { readEvents } from '#cluster/events/packed-events.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
-import { hostHas } from '../lib/host.ts';
-import { useBridge } from '../run/bridge.ts';
-import { useComparisonHost } from '../run/comparison-host.ts';
-import { eventsUpTo, pastOf, stepEndOf, stepStartIn } from '../run/past.ts';
-import { AROUND, AROUND_SETTLED, PastWorlds } from '../run/past-worlds.ts';
-import { TimeScale } from '../run/time-scale.ts';
+import { hostHas } from '../../lib/host.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { useComparisonHost } from '../../run/comparison-host.ts';
+import { eventsUpTo, pastOf, stepEndOf, stepStartIn } from '../../run/past.ts';
+import { AROUND, AROUND_SETTLED, PastWorlds } from '../../run/past-worlds.ts';
+import { TimeScale } from '../../run/time-scale.ts';
 import { createReplaying } from './replaying.ts';
 import { usePlaces } from './places.ts';
-import { useRun } from './run.ts';
-import { useUi } from './ui.ts';
+import { useRun } from '../run.ts';
+import { useUi } from '../ui.ts';
 import { useFuture } from './future.ts';
 
 /** Scrubbing has settled after this long without a seek, wall ms. */

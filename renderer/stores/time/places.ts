@@ -5,7 +5,7 @@ import { afterEvent, NO_STEPS, placeText, stepAt, type StepHistory } from '#clus
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { momentDecimals } from '#view/model/moment-text.ts';
 import { momentText } from '#util/format.ts';
-import { useRun } from './run.ts';
+import { useRun } from '../run.ts';
 
 export const usePlaces = defineStore('places', () => {
   const run = useRun();

@@ -3,8 +3,8 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { actingServer, hasLogSteps, isContender, type PickedServer } from '#view/model/by-hand/acting-server.ts';
-import { useRun } from './run.ts';
-import { useSelection } from './selection.ts';
+import { useRun } from '../run.ts';
+import { useSelection } from '../selection.ts';
 
 export const useActing = defineStore('acting', () => {
   const run = useRun();

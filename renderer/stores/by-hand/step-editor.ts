@@ -5,15 +5,15 @@ import type { StepsText, TextRemark } from '#session/contract/steps.ts';
 import type { StepsDraft } from '#cluster/run-file/written.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { isScenarioText, rebasedDraft, splitCluster, withPasted } from '#view/model/by-hand/step-draft.ts';
-import { useDialogDraft } from './drafts.ts';
-import { useBridge } from '../run/bridge.ts';
-import { isSameRun } from '../run/same-run.ts';
+import { useDialogDraft } from '../drafts.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { isSameRun } from '../../run/same-run.ts';
 import { useByHand } from './by-hand.ts';
-import { useFiles } from './files.ts';
-import { useNotes } from './notes.ts';
-import { useRun } from './run.ts';
-import { useTimeline } from './timeline.ts';
-import { useUi } from './ui.ts';
+import { useFiles } from '../files.ts';
+import { useNotes } from '../notes.ts';
+import { useRun } from '../run.ts';
+import { useTimeline } from '../time/timeline.ts';
+import { useUi } from '../ui.ts';
 
 const NO_TEXT: StepsText = { text: '', asides: [], unplayed: 0 };
 /** Saving a draft rewrites the run's journal, so keystrokes are collected for this long. */

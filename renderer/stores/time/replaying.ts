@@ -1,9 +1,9 @@
 /** Replays the recorded past at the run's speed until it reaches the live run. */
 import { ref, type Ref } from 'vue';
 import type { SynodBridge } from '#entry/window/contract.ts';
-import { eventsUpTo, pastOf, withArrivals, type PastMoment } from '../run/past.ts';
-import { AROUND, type PastWorlds } from '../run/past-worlds.ts';
-import type { useRun } from './run.ts';
+import { eventsUpTo, pastOf, withArrivals, type PastMoment } from '../../run/past.ts';
+import { AROUND, type PastWorlds } from '../../run/past-worlds.ts';
+import type { useRun } from '../run.ts';
 
 /** The replay speed used for `max`. */
 const FASTEST = 64;

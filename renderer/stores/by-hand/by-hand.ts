@@ -10,11 +10,11 @@ import { inboxesOf } from '#view/model/by-hand/inboxes.ts';
 import { asSentences } from '#view/model/moment-text.ts';
 import { shareOfNext } from '#view/model/by-hand/step-ahead.ts';
 import { releaseNotes } from '#view/model/by-hand/trace-notes.ts';
-import { useBridge } from '../run/bridge.ts';
-import { usePacketKinds } from './packet-kinds.ts';
-import { useRun } from './run.ts';
-import { useTimeline } from './timeline.ts';
-import { useUi } from './ui.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { usePacketKinds } from '../packet-kinds.ts';
+import { useRun } from '../run.ts';
+import { useTimeline } from '../time/timeline.ts';
+import { useUi } from '../ui.ts';
 
 export const useByHand = defineStore('by-hand', () => {
   const run = useRun();

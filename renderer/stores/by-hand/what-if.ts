@@ -1,13 +1,13 @@
 /** The trace that is presented is the *script*. What the lecturer does beside it goes into a branch, and leaves it whole. */
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { isSameRun } from '../run/same-run.ts';
-import { useBranches } from './branches.ts';
+import { isSameRun } from '../../run/same-run.ts';
+import { useBranches } from '../time/branches.ts';
 import { useLecture } from './lecture.ts';
-import { useNotes } from './notes.ts';
-import { useRun } from './run.ts';
-import { useTimeline } from './timeline.ts';
-import { useUi } from './ui.ts';
+import { useNotes } from '../notes.ts';
+import { useRun } from '../run.ts';
+import { useTimeline } from '../time/timeline.ts';
+import { useUi } from '../ui.ts';
 
 export const useWhatIf = defineStore('what-if', () => {
   const run = useRun();

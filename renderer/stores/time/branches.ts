@@ -3,10 +3,10 @@ import { computed, shallowRef, watch } from 'vue';
 import { mainMessages } from '#entry/window/contract.ts';
 import type { Branch, Comparison, UndoLabels } from '#cluster/replay/timeline.ts';
 import { placeOfStep, stepAt } from '#cluster/world/place.ts';
-import { useBridge } from '../run/bridge.ts';
-import { useRun } from './run.ts';
+import { useBridge } from '../../run/bridge.ts';
+import { useRun } from '../run.ts';
 import { useTimeline } from './timeline.ts';
-import { useUi } from './ui.ts';
+import { useUi } from '../ui.ts';
 
 export const useBranches = defineStore('branches', () => {
   const run = useRun();
