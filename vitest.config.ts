@@ -99,7 +99,7 @@ export default defineConfig({
         server: native('src/(?!entry/cli/|features/[a-z]+/cli/|session/terminal/)'),
       }),
       project('mocked-engine', { include: MOCKED_ENGINE, exclude: OTHER_TIER, isolate: true, server: {} }),
-      project('threads', { env: STARTS_BUNDLES, globalSetup: ['test/support/build-threads.ts'] }),
+      project('threads', { env: STARTS_BUNDLES, globalSetup: ['test/support/threads/build-threads.ts'] }),
       project('released', { env: STARTS_BUNDLES, globalSetup: ['test/released/build.ts'] }),
       // These need a package, Wine or Go, which their stages set up. So they run only if their folder is named.
       ...[

@@ -7,9 +7,9 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { Refusal } from '#util/refusal.ts';
 import { eventsOf } from '../support/events.ts';
-import { auditAgainstSearch, emptyAudit } from '../support/exact-audit.ts';
+import { auditAgainstSearch, emptyAudit } from '../support/oracles/exact-audit.ts';
 import { answerAt, momentOf } from '../support/futures.ts';
-import { openSlots } from '../support/hand-run.ts';
+import { openSlots } from '../support/random/hand-run.ts';
 import { runJobInline } from '../support/jobs.ts';
 import { median, type BenchRow } from './row.ts';
 

@@ -1,6 +1,6 @@
 /** Measures CPU time and visited states of the linearizability check by number of concurrent clients. */
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
-import { simulatedHistory } from '../support/simulated-history.ts';
+import { simulatedHistory } from '../support/random/simulated-history.ts';
 import { median, type BenchRow } from './row.ts';
 
 const ROUNDS = 5;

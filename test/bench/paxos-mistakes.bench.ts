@@ -1,5 +1,5 @@
 /** Counts the runs that the default `synod test` needs for each classic mistake of Paxos, and tests the correct variants. */
-import { correctSubjects, faultySubjects, testsOf } from '../support/paxos-subjects.ts';
+import { correctSubjects, faultySubjects, testsOf } from '../support/programs/paxos-subjects.ts';
 import type { BenchRow } from './row.ts';
 
 const bench = 'paxos-mistakes';

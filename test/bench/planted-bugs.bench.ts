@@ -7,7 +7,7 @@ import { cp, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import { EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
-import { edited, EXAMPLES, paxosBugs, raftBugs } from '../support/program-bugs.ts';
+import { edited, EXAMPLES, paxosBugs, raftBugs } from '../support/programs/program-bugs.ts';
 import { median, type BenchRow } from './row.ts';
 
 const BENCH = 'planted-bugs';

@@ -4,9 +4,9 @@ import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { lessonFileOf } from '#features/teaching/practice/lesson-file.ts';
 import { preparePractice } from '#features/teaching/practice/prepare.ts';
 import { sampleSet } from '#features/teaching/practice/set.ts';
-import { POINTS_MAX } from '../support/blind-rules.ts';
-import { practiceLeads, writtenQuestions } from '../support/practice.ts';
-import { beliefScores, diagnosedShare } from '../support/students.ts';
+import { POINTS_MAX } from '../support/teaching/blind-rules.ts';
+import { practiceLeads, writtenQuestions } from '../support/teaching/practice.ts';
+import { beliefScores, diagnosedShare } from '../support/teaching/students.ts';
 import { median, type BenchRow } from './row.ts';
 
 const TIMED_SETS = 3;

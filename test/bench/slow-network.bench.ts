@@ -1,6 +1,6 @@
 /** Measures the default run of Paxos at each stop of the latency slider: its median time to answer, in round trips. */
 import { latencyText } from '#util/format.ts';
-import { LATENCY_STOPS, medianRoundTrips } from '../support/answer-times.ts';
+import { LATENCY_STOPS, medianRoundTrips } from '../support/protocols/answer-times.ts';
 import type { BenchRow } from './row.ts';
 
 const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1);

@@ -14,7 +14,7 @@ import type { Speed } from '#cluster/events/frames.ts';
 import { breadth } from '../support/breadth.ts';
 import { STATE_MS } from '../support/timeouts.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
-import { removeData } from '../support/live-folders.ts';
+import { removeData } from '../support/disks/live-folders.ts';
 
 declare global {
   interface Window {

@@ -12,7 +12,7 @@ import { expect } from './expect.ts';
 import { Person } from './person.ts';
 import { POSIX } from '../support/system.ts';
 import { LivePage } from './page/live-page.ts';
-import { removeData } from '../support/live-folders.ts';
+import { removeData } from '../support/disks/live-folders.ts';
 
 interface Fixtures {
   /** An empty folder, removed at the end. */

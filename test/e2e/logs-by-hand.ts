@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FIGURE_8_START } from '../support/figure-8-clicks.ts';
+import { FIGURE_8_START } from '../support/protocols/figure-8-clicks.ts';
 import { expect } from './fixtures.ts';
 import type { Person } from './person.ts';
 

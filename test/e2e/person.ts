@@ -8,7 +8,7 @@ import type { MenuAction } from '#entry/window/contract.ts';
 import type { ScreenPoint, RunChoices, SynodApp } from './app.ts';
 import { expect } from './expect.ts';
 import { waitForLazyParts } from './loaded.ts';
-import { copyAtOneInstant } from '../support/live-folders.ts';
+import { copyAtOneInstant } from '../support/disks/live-folders.ts';
 import { factsOf } from './facts.ts';
 
 /** A row of the table of ballots. A missing promise, vote or value is an empty string. */

@@ -21,7 +21,7 @@ import { openRunFile } from '#scenario/run-file.ts';
 import { follow, GO_PAGES } from '../manual/follow.ts';
 import { pages } from '../manual/pages.ts';
 import { jsonLines, synod } from '../released/released.ts';
-import { labYears, writeLab, type LabEdit, type LabYear } from '../support/go-lab.ts';
+import { labYears, writeLab, type LabEdit, type LabYear } from '../support/programs/go-lab.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'synod-go-'));
 const folder = join(cwd, 'my lab');

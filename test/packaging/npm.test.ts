@@ -10,7 +10,7 @@ import { root as checkout } from '#build/setup/paths.mjs';
 import { blocksOf, pages, wordsOf } from '../manual/pages.ts';
 import { emptyFolder, expectCommands, OFFLINE, run, shell } from './npm.ts';
 import { POSIX } from '../support/system.ts';
-import { removeData } from '../support/live-folders.ts';
+import { removeData } from '../support/disks/live-folders.ts';
 
 const INSTALL = ['install', '--no-audit', '--prefer-offline'];
 const folder = mkdtempSync(join(tmpdir(), 'synod-npm-packed-'));

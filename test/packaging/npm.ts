@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import spawn from 'cross-spawn';
 import { expect, onTestFinished } from 'vitest';
-import { removeData } from '../support/live-folders.ts';
+import { removeData } from '../support/disks/live-folders.ts';
 
 /** The environment without the variables that npm and the test runner set. */
 export const shell = Object.fromEntries(

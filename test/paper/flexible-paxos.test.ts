@@ -1,7 +1,7 @@
 /** Tests the claims of Howard, Malkhi, Spiegelman, *Flexible Paxos: Quorum Intersection Revisited* (2016). */
 import { describe, expect, it } from 'vitest';
 import { isSafe } from '#protocols/kit/votes/quorum.ts';
-import * as multi from '../support/multipaxos-server.ts';
+import * as multi from '../support/protocols/multipaxos-server.ts';
 import { NO_VOTE, PaxosTestNode, b, sent } from './paxos-cluster.ts';
 
 const prepare = (round: number, node: number) => ({ type: 'prepare', instance: 1, ballot: b(round, node) }) as const;

@@ -4,7 +4,17 @@
  * (2010).
  */
 import { describe, expect, it } from 'vitest';
-import { NO_OP, Server, accept, accepted, b, learned, promise, put, sent } from '../support/multipaxos-server.ts';
+import {
+  NO_OP,
+  Server,
+  accept,
+  accepted,
+  b,
+  learned,
+  promise,
+  put,
+  sent,
+} from '../support/protocols/multipaxos-server.ts';
 
 const prepare = (round: number, node: number, from = 1) => ({ type: 'prepare', ballot: b(round, node), from }) as const;
 const alive = (round: number, diskId = 1) => ({ type: 'alive', ballot: b(1, 1), diskId, round }) as const;

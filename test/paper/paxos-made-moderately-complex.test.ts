@@ -14,7 +14,7 @@ import {
   put,
   savedBefore,
   sent,
-} from '../support/multipaxos-server.ts';
+} from '../support/protocols/multipaxos-server.ts';
 
 const prepare = (round: number, node: number, from = 1) => ({ type: 'prepare', ballot: b(round, node), from }) as const;
 

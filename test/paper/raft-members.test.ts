@@ -16,7 +16,7 @@ import {
   put,
   requestVote,
   sent,
-} from '../support/raft-server.ts';
+} from '../support/protocols/raft-server.ts';
 
 const add = (...nodes: number[]) => ({ type: 'change-members', add: nodes, remove: [] });
 const remove = (...nodes: number[]) => ({ type: 'change-members', add: [], remove: nodes });

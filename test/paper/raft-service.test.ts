@@ -19,7 +19,7 @@ import {
   requestVote,
   sent,
   vote,
-} from '../support/raft-server.ts';
+} from '../support/protocols/raft-server.ts';
 
 const get = { type: 'get', key: 'x' } as const;
 

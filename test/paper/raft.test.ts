@@ -18,7 +18,7 @@ import {
   savedBefore,
   sent,
   vote,
-} from '../support/raft-server.ts';
+} from '../support/protocols/raft-server.ts';
 
 describe('Section 3.3, terms', () => {
   it('a leader or candidate that sees a later term adopts it and becomes a follower', () => {

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ZabMessage } from '#protocols/zab/machine/messages.ts';
 import { PING } from '#protocols/zab/machine/timers.ts';
-import { Cluster } from '../support/zab-cluster.ts';
+import { Cluster } from '../support/protocols/zab-cluster.ts';
 
 const kinds = (cluster: Cluster, from: number, to: number): ZabMessage['type'][] =>
   cluster.sent

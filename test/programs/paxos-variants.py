@@ -1,4 +1,4 @@
-"""Single-decree Paxos with a classic mistake or a correct variation: --variant=NAME (test/support/paxos-variants.ts).
+"""Single-decree Paxos with a classic mistake or a correct variation: --variant=NAME (test/support/programs/paxos-variants.ts).
 
 It knows one instance, or with --instances any number.
 """

@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { unpackPackages } from '../support/debian-packages.ts';
-import { EXAMPLES } from '../support/program-bugs.ts';
+import { EXAMPLES } from '../support/programs/program-bugs.ts';
 
 const VERSION = '0.3.11';
 

@@ -6,7 +6,7 @@ import { identify, readChallenge } from '#features/teaching/challenge/library.ts
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import type { ChallengeHeader } from '#features/teaching/challenge/setup.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
-import { gradeText } from '../support/challenges.ts';
+import { gradeText } from '../support/teaching/challenges.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';
 import { SLOW } from '../support/tiers.ts';
 

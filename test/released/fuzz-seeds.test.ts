@@ -1,6 +1,6 @@
 /** Each seed of a released fuzz plan must still generate the same run, so that old findings remain reproducible. */
 import { describe, expect, it } from 'vitest';
-import { drawsDigest, journalsDigest, releasedSeeds, stepsDigest } from '../support/fuzz-seeds.ts';
+import { drawsDigest, journalsDigest, releasedSeeds, stepsDigest } from '../support/random/fuzz-seeds.ts';
 import { SLOW } from '../support/tiers.ts';
 
 describe.each(Object.keys(releasedSeeds.deep))('the released seeds of %s', (protocol) => {

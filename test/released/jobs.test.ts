@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sample } from '../support/breadth.ts';
-import { folderContents } from '../support/folder-contents.ts';
+import { folderContents } from '../support/disks/folder-contents.ts';
 import { ENGINE_5, jsonLines, synod } from './released.ts';
 import { SLOW } from '../support/tiers.ts';
 

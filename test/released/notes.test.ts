@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { replay } from '#cluster/inline/replay.ts';
 import { isJsonOfKind, parseRunFile } from '#cluster/run-file/run-file.ts';
-import { expectSentencesRead } from '../support/stored-sentences.ts';
+import { expectSentencesRead } from '../support/protocols/stored-sentences.ts';
 import { SLOW } from '../support/tiers.ts';
 import { ENGINE_4, ENGINE_5, ENGINE_6, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10, FILES } from './released.ts';
 

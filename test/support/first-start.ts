@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { removeData } from './live-folders.ts';
+import { removeData } from './disks/live-folders.ts';
 
 /** Runs a packaged program until it has opened its window and saved a session. Returns its output. */
 export async function firstStart(program: string, switches: string[], env = process.env): Promise<string> {

@@ -4,7 +4,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { hasMembership } from '#features/fuzz/sample-log.ts';
 import { randomFault, randomFire, randomNode } from '#features/fuzz/sample-node.ts';
 import { nextInteger, nextItem, type Random } from '#util/random.ts';
-import { randomLogCommand } from './random-log.ts';
+import { randomLogCommand } from './random/random-log.ts';
 
 export function randomNodeCommand(random: Random, header: RunHeader): Command {
   const node = randomNode(random, header);

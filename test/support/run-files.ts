@@ -3,7 +3,7 @@ import { runFileText, type RunFile } from '#cluster/run-file/run-file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
-import { scriptedRun } from './scripted-run.ts';
+import { scriptedRun } from './random/scripted-run.ts';
 
 /**
  * Returns a run of three nodes on a fast network, with a proposal, a crash, a partition and a

@@ -3,7 +3,7 @@ import { explorable } from '#protocols/proofs.ts';
 import { exploreJob } from '#features/search/explore/explore-job.ts';
 import { mutants } from '#protocols/kits.ts';
 import type { Mutant } from '#protocols/kit/mutants/mutant.ts';
-import { hunt, HUNTS } from '../../support/mutant-hunt.ts';
+import { hunt, HUNTS } from '../../support/protocols/mutant-hunt.ts';
 import { median } from '../row.ts';
 
 const RUNS_MAX = 5_000;

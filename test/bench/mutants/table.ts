@@ -1,6 +1,6 @@
 import { mutants, protocols } from '#protocols/kits.ts';
 import { table } from '../../manual/table.ts';
-import { HUNTS } from '../../support/mutant-hunt.ts';
+import { HUNTS } from '../../support/protocols/mutant-hunt.ts';
 import { median } from '../row.ts';
 import { measureMutants, type MutantFigures } from './measure.ts';
 

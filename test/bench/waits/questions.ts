@@ -11,7 +11,7 @@ import { SinglePiecePlan } from '#features/search/whole-plan.ts';
 import { protocols } from '#protocols/kits.ts';
 import { defaultRun } from '#scenario/default-run.ts';
 import { runJob } from '#session/jobs/run-job.ts';
-import { jobWorker, replayerWorker } from '#test/support/workers.ts';
+import { jobWorker, replayerWorker } from '#test/support/threads/workers.ts';
 import { median } from '../row.ts';
 
 /** Simulated seconds. */

@@ -1,4 +1,4 @@
-/** The law *Names* (test/support/names.ts) in the window: every panel, tooltip, action and refusal. */
+/** The law *Names* (test/support/view/names.ts) in the window: every panel, tooltip, action and refusal. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { afterEach, beforeEach, describe, it } from 'vitest';
 import { plainSentence } from '#view/text/log.ts';
@@ -10,8 +10,8 @@ import NodeText from '#renderer/components/NodeText.vue';
 import { followNames } from '#util/names.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { expectNamesLaw, stringsIn } from '#test/support/names.ts';
-import { MODES, sampleRun } from '#test/support/sampled-run.ts';
+import { expectNamesLaw, stringsIn } from '#test/support/view/names.ts';
+import { MODES, sampleRun } from '#test/support/random/sampled-run.ts';
 import { libraryRun } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { begin, said } from '../support/laws.ts';

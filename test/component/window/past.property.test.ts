@@ -5,7 +5,7 @@ import { protocols } from '#protocols/kits.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { slowUnless } from '#test/support/tiers.ts';
-import { MODES, sampleRun } from '#test/support/sampled-run.ts';
+import { MODES, sampleRun } from '#test/support/random/sampled-run.ts';
 import { begin, outlook, said } from '../support/laws.ts';
 import { clear, flushThrottled, scene, settled } from '../support/mounting.ts';
 

@@ -7,7 +7,7 @@ import { driveInline } from '#session/terminal/drive/inline.ts';
 import type { ReportPart } from '#session/terminal/options/shared.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
-import { jargonIn } from '#test/support/jargon.ts';
+import { jargonIn } from '#test/support/view/jargon.ts';
 import { libraryRun, runOf } from '#test/support/scenarios.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { opened } from '../support/headline.ts';

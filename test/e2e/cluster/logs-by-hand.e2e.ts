@@ -1,4 +1,4 @@
-import { FIGURE_8_PARTS } from '#test/support/figure-8-clicks.ts';
+import { FIGURE_8_PARTS } from '#test/support/protocols/figure-8-clicks.ts';
 import { expectAccessible } from '../accessible.ts';
 import { expect, test } from '../fixtures.ts';
 import { clickLogs, openFigure8Start } from '../logs-by-hand.ts';

@@ -7,7 +7,7 @@ import { _electron, type Page } from '@playwright/test';
 import { SaxesParser } from 'saxes';
 import { programArguments } from '../app.ts';
 import { expect, test as base } from '../fixtures.ts';
-import { removeData } from '../../support/live-folders.ts';
+import { removeData } from '../../support/disks/live-folders.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 

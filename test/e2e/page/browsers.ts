@@ -9,7 +9,7 @@ import { chromium } from '@playwright/test';
 import which from 'which';
 import type { ScreenPoint } from '../app.ts';
 import { expect } from '../expect.ts';
-import { removeData } from '../../support/live-folders.ts';
+import { removeData } from '../../support/disks/live-folders.ts';
 
 export interface Tab {
   goto(address: string): Promise<unknown>;

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { QUESTION, WITH_QUESTION } from '#test/support/dead-ballot.ts';
+import { QUESTION, WITH_QUESTION } from '#test/support/protocols/dead-ballot.ts';
 import { expect, test } from '../fixtures.ts';
 
 test('a trace opens at its question, and an earlier step can still end otherwise @slow', async ({ launch }, info) => {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { outDir } from '#build/setup/paths.mjs';
 import { sample } from '#test/support/breadth.ts';
-import { shellNode } from '#test/support/shell-node.ts';
+import { shellNode } from '#test/support/programs/shell-node.ts';
 import type { SynodApp } from '../app.ts';
 import { expect, needsPosix, test } from '../fixtures.ts';
 

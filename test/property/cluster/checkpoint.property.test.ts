@@ -6,7 +6,7 @@ import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { LOG_START } from '#test/support/events.ts';
-import { wildCommand, wildRun } from '#test/support/wild-run.ts';
+import { wildCommand, wildRun } from '#test/support/random/wild-run.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

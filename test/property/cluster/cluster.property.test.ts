@@ -7,7 +7,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { createRandom, nextFloat, nextInteger } from '#util/random.ts';
 import { Driver } from '#test/support/driver.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SEEDS = breadth(50, 300);

@@ -13,7 +13,7 @@ import { createRandom, nextFloat, nextInteger, type Random } from '#util/random.
 import { Driver } from '#test/support/driver.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { randomNodeCommand } from '#test/support/node-faults.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SEEDS = breadth(40, 300);

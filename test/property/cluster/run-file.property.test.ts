@@ -9,7 +9,7 @@ import { sessionText } from '#cluster/run-file/journal.ts';
 import { parseSession } from '#cluster/run-file/read-journal.ts';
 import { isRunFile, parseRunFile, runFileText, type OpenedRunFile, type RunFile } from '#cluster/run-file/run-file.ts';
 import { createRandom } from '#util/random.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { scriptedRunFile, shortRunFile, shortRunText } from '#test/support/run-files.ts';
 import { breadth } from '#test/support/breadth.ts';
 

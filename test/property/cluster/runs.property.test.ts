@@ -7,7 +7,7 @@ import type { Command } from '#cluster/commands/commands.ts';
 import type { RestartDisk } from '#cluster/events/events.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { breadth, LONG, searchSeeds } from '#test/support/breadth.ts';
 
 const SEEDS = breadth(100, 400);

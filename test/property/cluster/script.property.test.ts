@@ -13,8 +13,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import { scriptedRun, advanceRandomly } from '#test/support/scripted-run.ts';
-import { wildCommand } from '#test/support/wild-run.ts';
+import { scriptedRun, advanceRandomly } from '#test/support/random/scripted-run.ts';
+import { wildCommand } from '#test/support/random/wild-run.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SECONDS = 8;

@@ -6,7 +6,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { ALL_SLOW, drawSharedSyncs, slowDisk, writersRun } from '#test/support/shared-syncs.ts';
+import { ALL_SLOW, drawSharedSyncs, slowDisk, writersRun } from '#test/support/random/shared-syncs.ts';
 
 const FAULTS = [
   ...ALL_SLOW,

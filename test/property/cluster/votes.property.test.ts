@@ -13,9 +13,9 @@ import { applyEvent, createWorld, forkWorld, type World } from '#cluster/world/w
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import type { Saved } from '#protocols/kit/protocol.ts';
 import { mutantsOf, protocolNamed } from '#protocols/kits.ts';
-import { runWithBrokenDisks, type BrokenRun } from '#test/support/broken-disks.ts';
+import { runWithBrokenDisks, type BrokenRun } from '#test/support/disks/broken-disks.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { packedSave } from '#test/support/packed-save.ts';
+import { packedSave } from '#test/support/disks/packed-save.ts';
 
 const SEEDS = 40;
 

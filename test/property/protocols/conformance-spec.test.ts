@@ -12,7 +12,7 @@ import {
   type LiveForm,
   type PackedAction,
   type PackedVote,
-} from '#test/support/live-forms.ts';
+} from '#test/support/oracles/live-forms.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 
 interface ConformanceCase {

@@ -4,10 +4,10 @@ import { checks } from '#protocols/paxos-family/conformance/actions.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { library } from '#scenario/library.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { logRun } from '#test/support/log-run.ts';
-import { randomRun, type RandomRun } from '#test/support/random-run.ts';
+import { logRun } from '#test/support/random/log-run.ts';
+import { randomRun, type RandomRun } from '#test/support/random/random-run.ts';
 import { libraryRun, played } from '#test/support/scenarios.ts';
-import { wildRun } from '#test/support/wild-run.ts';
+import { wildRun } from '#test/support/random/wild-run.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 

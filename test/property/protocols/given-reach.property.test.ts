@@ -15,7 +15,7 @@ import {
   range,
   type PaxosScope,
   type RaftDisk,
-} from '#test/support/reachable-states.ts';
+} from '#test/support/oracles/reachable-states.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 // Most states are refused, and their stack traces would take most of the time.

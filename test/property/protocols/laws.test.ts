@@ -8,7 +8,7 @@ import type { Kit } from '#protocols/kit/kit.ts';
 import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { faceOf, kitNamed, kits, mutantsOf } from '#protocols/kits.ts';
 import { checkersOf, fuzzable } from '#protocols/proofs.ts';
-import { withContractChecks, type ContractCoverage } from '#test/support/contract-checks.ts';
+import { withContractChecks, type ContractCoverage } from '#test/support/protocols/contract-checks.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 

@@ -5,7 +5,7 @@ import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { kitNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { expectSentencesRead } from '#test/support/stored-sentences.ts';
+import { expectSentencesRead } from '#test/support/protocols/stored-sentences.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 it.each(['paxos', 'multipaxos', 'raft', 'zab'])('the notes of random runs of %s are all read', SLOW, (protocol) => {

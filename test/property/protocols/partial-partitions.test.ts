@@ -11,7 +11,7 @@ import {
   reachOf,
   type PartialPartition,
   type Reach,
-} from '#test/support/partial-partition.ts';
+} from '#test/support/protocols/partial-partition.ts';
 
 const MAJORITY = { type: 'majority' } as const;
 /** The deadline for choosing a value, in multiples of the longest election timeout. */

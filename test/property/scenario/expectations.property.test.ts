@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { conditionForms } from '#scenario/expectations/conditions.ts';
 import { expectationForms } from '#scenario/expectations/expectations.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
-import { tracePrefixes } from '#test/support/random-trace.ts';
+import { tracePrefixes } from '#test/support/random/random-trace.ts';
 import { auditVerdicts, type VerdictAudit } from './verdicts/audit.ts';
 import { references } from './verdicts/conditions.ts';
 import { subjects } from './verdicts/expectations.ts';

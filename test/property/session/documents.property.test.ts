@@ -18,8 +18,8 @@ import { openJournals } from '#session/files/session-journal.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
 import * as fc from '#test/support/properties.ts';
-import { scheduledApp } from '#test/support/scheduled-app.ts';
-import { ScheduledDisk } from '#test/support/scheduled-disk.ts';
+import { scheduledApp } from '#test/support/disks/scheduled-app.ts';
+import { ScheduledDisk } from '#test/support/disks/scheduled-disk.ts';
 
 const HOME = resolve('/documents');
 const JOURNALS = resolve('/sessions');

@@ -1,4 +1,4 @@
-/** The law *Names* (test/support/names.ts) in the terminal and in every export. */
+/** The law *Names* (test/support/view/names.ts) in the terminal and in every export. */
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
 import { logGroups } from '#view/text/log.ts';
@@ -12,8 +12,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { withNames } from '#util/names.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { expectNamesLaw } from '#test/support/names.ts';
-import { MODES, sampleRun } from '#test/support/sampled-run.ts';
+import { expectNamesLaw } from '#test/support/view/names.ts';
+import { MODES, sampleRun } from '#test/support/random/sampled-run.ts';
 import { libraryRun } from '#test/support/scenarios.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 

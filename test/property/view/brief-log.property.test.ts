@@ -6,7 +6,7 @@ import { Reader } from '#util/codec.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { logRow } from '#view/text/log.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { briefLinesOf, followLines } from '#test/support/brief-lines.ts';
+import { briefLinesOf, followLines } from '#test/support/view/brief-lines.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';

@@ -20,7 +20,7 @@ import { breadth, LONG } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { answerAt, learnedIn, momentOf, opened, randomFuture } from '#test/support/futures.ts';
 import { count, runJobInline } from '#test/support/jobs.ts';
-import { tracePrefixes } from '#test/support/random-trace.ts';
+import { tracePrefixes } from '#test/support/random/random-trace.ts';
 import { libraryRun, runOf } from '#test/support/scenarios.ts';
 import { replayed } from '#test/support/traced.ts';
 import { audit, type Audit } from './claims/audit.ts';

@@ -10,7 +10,7 @@ import { serverRows } from '#view/model/server-rows.ts';
 import { slotContents } from '#view/stage/rows/cells.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { followPeriods } from '#test/support/follow-periods.ts';
+import { followPeriods } from '#test/support/view/follow-periods.ts';
 import { reported } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';

@@ -9,11 +9,11 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed, protocols } from '#protocols/kits.ts';
-import { drawSteps, withTrace } from '#test/support/random-trace.ts';
-import { replayOnThreads } from '#test/support/replay-on-threads.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
+import { drawSteps, withTrace } from '#test/support/random/random-trace.ts';
+import { replayOnThreads } from '#test/support/threads/replay-on-threads.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
 import { headerWith } from '#test/support/trace.ts';
-import { realWorkers } from '#test/support/workers.ts';
+import { realWorkers } from '#test/support/threads/workers.ts';
 
 const SECOND = 1_000_000;
 

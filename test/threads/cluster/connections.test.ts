@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SEEDS = breadth(2, 12);

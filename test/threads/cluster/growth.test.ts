@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { workloads } from '#test/bench/growth/workloads.ts';
 import { LONG } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { testEntry } from '#test/support/workers.ts';
+import { testEntry } from '#test/support/threads/workers.ts';
 
-const COUNTER = fileURLToPath(new URL('../../support/work-counter.mjs', import.meta.url));
+const COUNTER = fileURLToPath(new URL('../../support/threads/work-counter.mjs', import.meta.url));
 const GROWTH_MAX = 1.15;
 /** Each step of a log also records every server's latest 128 entries, which these short traces have yet to reach. */
 const LOG_TRACE_GROWTH_MAX = 1.3;

@@ -10,7 +10,7 @@ import { SLOW } from '#test/support/tiers.ts';
 import { workerPath } from '#util/system/worker-path.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { startCluster } from '#test/support/thread-cluster.ts';
+import { startCluster } from '#test/support/threads/thread-cluster.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });
 

@@ -9,10 +9,10 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { puppetHeader, puppetScript, type Action } from '#test/support/puppet.ts';
-import { replayOnThreads } from '#test/support/replay-on-threads.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
-import { watch } from '#test/support/watcher.ts';
-import { puppetWorkers, realWorkers } from '#test/support/workers.ts';
+import { replayOnThreads } from '#test/support/threads/replay-on-threads.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
+import { watch } from '#test/support/threads/watcher.ts';
+import { puppetWorkers, realWorkers } from '#test/support/threads/workers.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;

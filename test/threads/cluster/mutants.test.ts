@@ -4,9 +4,9 @@ import type { Command } from '#cluster/commands/commands.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { replayOnThreads } from '#test/support/replay-on-threads.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
-import { realWorkers } from '#test/support/workers.ts';
+import { replayOnThreads } from '#test/support/threads/replay-on-threads.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
+import { realWorkers } from '#test/support/threads/workers.ts';
 
 const SECOND = 1_000_000;
 const END = 6 * SECOND;

@@ -9,11 +9,11 @@ import { ReplayerClient, ReplayerRequestError, type ReplayerOptions } from '#clu
 import type { ThreadCluster } from '#cluster/threads/thread-cluster.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { nondeterministicPaxos } from '#test/support/nondeterministic-paxos.ts';
-import { startCluster } from '#test/support/thread-cluster.ts';
-import { watch } from '#test/support/watcher.ts';
-import { wildCommand, wildRun } from '#test/support/wild-run.ts';
-import { replayerWorker, realWorkers, testEntry } from '#test/support/workers.ts';
+import { nondeterministicPaxos } from '#test/support/threads/nondeterministic-paxos.ts';
+import { startCluster } from '#test/support/threads/thread-cluster.ts';
+import { watch } from '#test/support/threads/watcher.ts';
+import { wildCommand, wildRun } from '#test/support/random/wild-run.ts';
+import { replayerWorker, realWorkers, testEntry } from '#test/support/threads/workers.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { spawnReplayer } from '#cluster/threads/spawn.ts';
 

@@ -6,13 +6,13 @@ import type { RunPlace, Run } from '#cluster/setup/run.ts';
 import { createWorld } from '#cluster/world/world.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replay, replayTo } from '#cluster/inline/replay.ts';
-import { replayOnThreads } from '#test/support/replay-on-threads.ts';
+import { replayOnThreads } from '#test/support/threads/replay-on-threads.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import { scriptedRun, advanceRandomly } from '#test/support/scripted-run.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
-import { wildCommand, wildRun } from '#test/support/wild-run.ts';
-import { realWorkers } from '#test/support/workers.ts';
+import { scriptedRun, advanceRandomly } from '#test/support/random/scripted-run.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
+import { wildCommand, wildRun } from '#test/support/random/wild-run.ts';
+import { realWorkers } from '#test/support/threads/workers.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SECONDS = 4;

@@ -7,8 +7,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { randomNodeCommand } from '#test/support/node-faults.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
 import { breadth, LONG } from '#test/support/breadth.ts';
 
 const SEEDS = 200;

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { randomConditions } from '#test/support/random-conditions.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomConditions } from '#test/support/random/random-conditions.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { libraryRun, outcome, played, runOf } from '#test/support/scenarios.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { ALL_SLOW, writersRun } from '#test/support/shared-syncs.ts';
+import { ALL_SLOW, writersRun } from '#test/support/random/shared-syncs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const SEEDS = Array.from({ length: breadth(4, 16) }, (_, i) => i + 1);

@@ -19,9 +19,9 @@ import type { FromNode, NodeWorkerData } from '#cluster/threads/messages.ts';
 import { createRandom, nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { puppet, puppetHeader, puppetScript } from '#test/support/puppet.ts';
-import { scratch, startCluster } from '#test/support/thread-cluster.ts';
-import { watch } from '#test/support/watcher.ts';
-import { puppetWorkers } from '#test/support/workers.ts';
+import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
+import { watch } from '#test/support/threads/watcher.ts';
+import { puppetWorkers } from '#test/support/threads/workers.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;

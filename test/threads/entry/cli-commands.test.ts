@@ -6,7 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
 import { EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { ENGINE_6, readJson, synod } from '#test/released/released.ts';
-import { EXAMPLES } from '#test/support/program-bugs.ts';
+import { EXAMPLES } from '#test/support/programs/program-bugs.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'synod-commands-'));
 afterAll(() => rmSync(cwd, { recursive: true, force: true }));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { synod } from '#test/released/released.ts';
 import { sample } from '#test/support/breadth.ts';
-import { folderContents } from '#test/support/folder-contents.ts';
+import { folderContents } from '#test/support/disks/folder-contents.ts';
 
 let cwd = '';
 beforeEach(() => void (cwd = mkdtempSync(join(tmpdir(), 'synod-outputs-'))));

@@ -8,7 +8,7 @@ import { outDir } from '#build/setup/paths.mjs';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import { LINUX, POSIX } from '#test/support/system.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { removeData } from '#test/support/live-folders.ts';
+import { removeData } from '#test/support/disks/live-folders.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const CTRL_C = '\u0003';

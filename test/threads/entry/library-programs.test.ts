@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
 import { breadth } from '#test/support/breadth.ts';
 import { undeclaredFields } from '#test/support/library-types.ts';
-import { EXAMPLES } from '#test/support/program-bugs.ts';
+import { EXAMPLES } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const cwd = resolve(EXAMPLES, 'javascript');

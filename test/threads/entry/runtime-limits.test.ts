@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { outDir } from '#build/setup/paths.mjs';
 import { breadth } from '#test/support/breadth.ts';
 import { LINUX, POSIX } from '#test/support/system.ts';
-import { scratch } from '#test/support/thread-cluster.ts';
+import { scratch } from '#test/support/threads/thread-cluster.ts';
 
 /** @param before a shell command that prepares the computer */
 function synod(before: string, command: string) {

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { LONG } from '#test/support/breadth.ts';
-import { removeData } from '#test/support/live-folders.ts';
-import { shellNode } from '#test/support/shell-node.ts';
+import { removeData } from '#test/support/disks/live-folders.ts';
+import { shellNode } from '#test/support/programs/shell-node.ts';
 import { POSIX } from '#test/support/system.ts';
 
 const CLI = join(outDir, 'cli', 'cli.cjs');

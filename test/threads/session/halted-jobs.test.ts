@@ -16,8 +16,8 @@ import { runJob } from '#session/jobs/run-job.ts';
 import { checkRoom } from '#cluster/threads/storage/check-room.ts';
 import { ListPlan } from '#util/list-plan.ts';
 import { eventually } from '#test/support/eventually.ts';
-import { EXAMPLES } from '#test/support/program-bugs.ts';
-import { jobWorker, programWorker, testEntry } from '#test/support/workers.ts';
+import { EXAMPLES } from '#test/support/programs/program-bugs.ts';
+import { jobWorker, programWorker, testEntry } from '#test/support/threads/workers.ts';
 import { memoryFailure } from '#util/system/memory-kills.ts';
 
 const PAUSED = { title: 'The job is paused by a problem with this computer' };

@@ -6,8 +6,8 @@ import { createHeader } from '#cluster/setup/run.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { eventually } from '#test/support/eventually.ts';
-import { programApp } from '#test/support/program-app.ts';
-import { shellNode } from '#test/support/shell-node.ts';
+import { programApp } from '#test/support/programs/program-app.ts';
+import { shellNode } from '#test/support/programs/shell-node.ts';
 import { POSIX } from '#test/support/system.ts';
 import { memoryFailure } from '#util/system/memory-kills.ts';
 

@@ -6,7 +6,7 @@ import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { runJob, type JobPlan } from '#session/jobs/run-job.ts';
 import { runJobInline } from '#test/support/jobs.ts';
-import { jobWorker, testEntry } from '#test/support/workers.ts';
+import { jobWorker, testEntry } from '#test/support/threads/workers.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const request: FuzzRequest = {

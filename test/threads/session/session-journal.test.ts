@@ -11,9 +11,9 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { recentRuns, recover } from '#session/files/recent-runs.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import type { JournalChildMessage } from '#test/support/journal-child.ts';
-import { scratch } from '#test/support/thread-cluster.ts';
-import { realWorkers, testEntry } from '#test/support/workers.ts';
+import type { JournalChildMessage } from '#test/support/threads/journal-child.ts';
+import { scratch } from '#test/support/threads/thread-cluster.ts';
+import { realWorkers, testEntry } from '#test/support/threads/workers.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const KILLS = breadth(6, 50);

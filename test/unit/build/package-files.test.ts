@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { builderConfig } from '#build/electron-builder.mjs';
 import { distDir, root } from '#build/setup/paths.mjs';
-import { replace } from '../../support/windows.ts';
+import { replace } from '../../support/disks/windows.ts';
 
 const require = createRequire(import.meta.url);
 const { FileMatcher, getMainFileMatchers, getNodeModuleFileMatcher } = require('app-builder-lib/out/fileMatcher.js');

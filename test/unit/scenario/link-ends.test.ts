@@ -8,7 +8,7 @@ import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { toScenario } from '#scenario/writing/to-scenario.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { MoveCount } from '#features/teaching/challenge/move-count.ts';
-import { Player } from '#test/support/challenges.ts';
+import { Player } from '#test/support/teaching/challenges.ts';
 import { Learner, stepsOf } from '../features/teaching/lesson/learner.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';

@@ -5,7 +5,7 @@ import { ExpectationJudge } from '#scenario/expectations/expect.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/writing/to-scenario.ts';
-import { primaryCopy, programRun, proxyTo, type MemoryProgram } from '../../support/memory-programs.ts';
+import { primaryCopy, programRun, proxyTo, type MemoryProgram } from '../../support/programs/memory-programs.ts';
 
 const HEAD = 'synod: 1\ntitle: Mine\nprogram: ./node\nnodes: 3\n';
 const read = (more = '') => parseScenario(HEAD + more, 'a.yaml');

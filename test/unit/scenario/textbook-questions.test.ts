@@ -9,9 +9,9 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { expectedOf } from '#scenario/expectations/expect.ts';
 import { libraryText } from '#scenario/library.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
-import { gradeText, Player } from '../../support/challenges.ts';
+import { gradeText, Player } from '../../support/teaching/challenges.ts';
 import { LOG_START } from '../../support/events.ts';
-import { multisets, paxosDisks, possiblePaxosDisks } from '../../support/reachable-states.ts';
+import { multisets, paxosDisks, possiblePaxosDisks } from '../../support/oracles/reachable-states.ts';
 import { played, runOf, unmet } from '../../support/scenarios.ts';
 import { SLOW } from '../../support/tiers.ts';
 

@@ -9,8 +9,8 @@ import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { headerOfEngine } from '../../support/older-run.ts';
-import { randomConditions } from '../../support/random-conditions.ts';
-import { randomRun } from '../../support/random-run.ts';
+import { randomConditions } from '../../support/random/random-conditions.ts';
+import { randomRun } from '../../support/random/random-run.ts';
 import { SLOW, slowUnless } from '../../support/tiers.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 42, client: { enabled: false } });

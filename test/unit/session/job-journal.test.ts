@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from 'vitest';
 import type { Thread } from '#cluster/threads/port.ts';
 import { JobJournal, journalOrigin } from '#session/jobs/job-journal.ts';
 import { runOnPool } from '#session/jobs/job-pool.ts';
-import { FailingDisk } from '#test/support/failing-disk.ts';
+import { FailingDisk } from '#test/support/disks/failing-disk.ts';
 
 const ORIGIN = { engine: 7, build: 'b'.repeat(24) };
 

@@ -16,7 +16,7 @@ import { useDatabase } from '#renderer/stores/database.ts';
 import { useTimeline } from '#renderer/stores/time/timeline.ts';
 import { stuckText } from '#protocols/program/stored-text.ts';
 import { clear, one, scene, show, advanceClock } from '../../support/mounting.ts';
-import { memoryPrograms, type Line } from '#test/support/memory-programs.ts';
+import { memoryPrograms, type Line } from '#test/support/programs/memory-programs.ts';
 import { opened } from '../../support/program-scene.ts';
 
 afterEach(clear);

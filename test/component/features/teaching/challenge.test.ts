@@ -18,9 +18,9 @@ import {
 import { clearStage, drag, pointer, stubStageLayout } from '../../stage/stage-scene.ts';
 import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { useTimeline } from '#renderer/stores/time/timeline.ts';
-import { LATE_ACCEPT } from '#test/support/homework.ts';
+import { LATE_ACCEPT } from '#test/support/teaching/homework.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { gradeText } from '#test/support/challenges.ts';
+import { gradeText } from '#test/support/teaching/challenges.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
 
 const SECOND = 1_000_000;

@@ -5,7 +5,7 @@ import { stepText } from '#cluster/step-syntax/step-text.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { withNames } from '#util/names.ts';
-import { attemptsIn } from '#test/support/attempts.ts';
+import { attemptsIn } from '#test/support/view/attempts.ts';
 import { cellOffers } from '#view/stage/rows/attempts/controls.ts';
 import { Played } from '#test/support/trace.ts';
 import { clear, flushThrottled, one, scene, settled, show } from '../../support/mounting.ts';

@@ -4,7 +4,7 @@ import ServerRows from '#renderer/panels/rows/ServerRows.vue';
 import { drawRows } from '#view/stage/rows/draw-rows.ts';
 import { emsOf } from '#view/stage/rows/labels.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
-import { attemptsIn } from '#test/support/attempts.ts';
+import { attemptsIn } from '#test/support/view/attempts.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { clear, flushThrottled, one, play, scene, settled, show, type TestScene } from '../../support/mounting.ts';
 

@@ -10,7 +10,7 @@ import { rowsTable } from '#view/stage/rows/table.ts';
 import { withoutControls } from '#view/stage/svg/markup.ts';
 import { withNames } from '#util/names.ts';
 import { AuditScene } from '#test/property/view/claims/scene.ts';
-import { FIGURE_8_PARTS, FIGURE_8_START } from '#test/support/figure-8-clicks.ts';
+import { FIGURE_8_PARTS, FIGURE_8_START } from '#test/support/protocols/figure-8-clicks.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { headerWith } from '#test/support/trace.ts';
 import { advanceClock, clear, flushThrottled, one, scene, show } from '../../support/mounting.ts';

@@ -5,7 +5,7 @@ import { logExtent, serverRows, stateOf } from '#view/model/server-rows.ts';
 import { slotTipFactsOf } from '#renderer/panels/rows/slot-facts.ts';
 import ColumnDetail from '#renderer/panels/rows/ColumnDetail.vue';
 import { findableEntries } from '#renderer/actions/findable.ts';
-import { logCells } from '#test/support/log-cells.ts';
+import { logCells } from '#test/support/view/log-cells.ts';
 import type { World } from '#cluster/world/world.ts';
 import { formatRank } from '#protocols/kit/votes/rank.ts';
 import {

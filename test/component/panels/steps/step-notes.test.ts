@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { useByHand } from '#renderer/stores/by-hand/by-hand.ts';
 import { createNotebook } from '#renderer/stores/notebook.ts';
 import { useNotes } from '#renderer/stores/notes.ts';
-import { DEAD_BALLOT, QUESTION, WITH_QUESTION } from '#test/support/dead-ballot.ts';
+import { DEAD_BALLOT, QUESTION, WITH_QUESTION } from '#test/support/protocols/dead-ballot.ts';
 import { clear, play, scene, settled } from '../../support/mounting.ts';
 
 afterEach(clear);

@@ -5,7 +5,7 @@ import { situationOf } from '#view/model/headline/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { cardOf } from '#view/stage/nodes/cards.ts';
 import { whyWaiting } from '#view/model/why/waiting.ts';
-import { briefLinesOf } from '#test/support/brief-lines.ts';
+import { briefLinesOf } from '#test/support/view/brief-lines.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 import { replayed } from '#test/support/traced.ts';
 

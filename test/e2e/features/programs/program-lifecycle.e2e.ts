@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runningIn, shellNode, startedIn } from '#test/support/shell-node.ts';
+import { runningIn, shellNode, startedIn } from '#test/support/programs/shell-node.ts';
 import { programArguments } from '../../app.ts';
 import { expect, needsPosix, test } from '../../fixtures.ts';
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { breadth, LONG, sample } from '#test/support/breadth.ts';
-import { writtenQuestions } from '#test/support/practice.ts';
+import { writtenQuestions } from '#test/support/teaching/practice.ts';
 import { expect, test } from '../../fixtures.ts';
 
 const PROTOCOLS = [

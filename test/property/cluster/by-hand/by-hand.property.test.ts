@@ -14,7 +14,7 @@ import { kitNamed, protocols } from '#protocols/kits.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { nextStep } from '#test/support/random-trace.ts';
+import { nextStep } from '#test/support/random/random-trace.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { directionKey, directionsWhere } from '#cluster/network/topology.ts';

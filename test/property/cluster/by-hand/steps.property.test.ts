@@ -8,7 +8,7 @@ import type { TraceStep } from '#protocols/kit/trace.ts';
 import { protocols } from '#protocols/kits.ts';
 import { createRandom, nextFloat, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { drawSteps, nextStep, withTrace } from '#test/support/random-trace.ts';
+import { drawSteps, nextStep, withTrace } from '#test/support/random/random-trace.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 

@@ -7,9 +7,9 @@ import { failureText } from '#cluster/checks/linearizability/sentences.ts';
 import type { ObservedResult } from '#protocols/log-service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { applyToModel, createService, isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { applyToModel, createService, isLinearizableByBruteForce } from '#test/support/oracles/brute-force.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
-import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { simulatedHistory } from '#test/support/random/simulated-history.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const KINDS = {

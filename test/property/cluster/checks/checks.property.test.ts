@@ -5,7 +5,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster, type ClusterCheckpoint } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
-import { runWithBrokenDisks } from '#test/support/broken-disks.ts';
+import { runWithBrokenDisks } from '#test/support/disks/broken-disks.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 const SECONDS = 10;

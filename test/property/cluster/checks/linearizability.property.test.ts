@@ -9,8 +9,8 @@ import { tookNoEffect } from '#cluster/checks/linearizability/model.ts';
 import { modelNames } from '#cluster/checks/linearizability/history.ts';
 import type { ObservedResult, Operation } from '#protocols/log-service/operation.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
-import { applyToModel, createService, isLinearizableByBruteForce } from '#test/support/brute-force.ts';
-import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { applyToModel, createService, isLinearizableByBruteForce } from '#test/support/oracles/brute-force.ts';
+import { simulatedHistory } from '#test/support/random/simulated-history.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 const KEYS = ['x', 'y'];

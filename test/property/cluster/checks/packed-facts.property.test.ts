@@ -11,7 +11,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { Reader, Writer } from '#util/codec.ts';
 import { skipText } from '#util/packed.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { packedSave } from '#test/support/packed-save.ts';
+import { packedSave } from '#test/support/disks/packed-save.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 function packed(...texts: string[]): Reader {

@@ -2,7 +2,7 @@
 /** Connections deliver in order under any fault, however the run is executed. */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { connectedRun, orderingViolations, orderedProtocol } from '#test/support/connected.ts';
+import { connectedRun, orderingViolations, orderedProtocol } from '#test/support/random/connected.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { breadth } from '#test/support/breadth.ts';
 

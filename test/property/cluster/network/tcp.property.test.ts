@@ -14,7 +14,7 @@ import { protocolNamed, protocols } from '#protocols/kits.ts';
 import { systems, type KnownSystem } from '#protocols/systems.ts';
 import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { orderingViolations } from '#test/support/connected.ts';
+import { orderingViolations } from '#test/support/random/connected.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 

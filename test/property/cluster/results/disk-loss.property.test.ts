@@ -4,7 +4,7 @@ import { protocols } from '#protocols/kits.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { slowUnless } from '#test/support/tiers.ts';
-import { wholeStory } from '#test/support/whole-story.ts';
+import { wholeStory } from '#test/support/view/whole-story.ts';
 import { periodsIn, type Timed } from '#test/unit/cluster/results/periods.ts';
 
 const fault = (lies: string) => ({ type: 'fault', node: 2, fault: 'lying-disk', settings: { lies } });

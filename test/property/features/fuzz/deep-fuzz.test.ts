@@ -10,7 +10,7 @@ import { mutants, protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { breadth, sample, searchSeeds } from '#test/support/breadth.ts';
 import { runJobInline } from '#test/support/jobs.ts';
-import { plantedBugs } from '#test/support/planted-bugs.ts';
+import { plantedBugs } from '#test/support/protocols/planted-bugs.ts';
 import { outcome, played, runOf } from '#test/support/scenarios.ts';
 
 function* runsOf(protocol: string, count: number, mutant = null, recorded = 1) {

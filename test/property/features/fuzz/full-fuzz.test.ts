@@ -14,7 +14,7 @@ import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { faceOf, mutants, protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { hunt } from '#test/support/mutant-hunt.ts';
+import { hunt } from '#test/support/protocols/mutant-hunt.ts';
 import { outcome, played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -21,7 +21,7 @@ import { createRandom, nextFloat, nextInteger, nextItem, type Random } from '#ut
 import { Refusal } from '#util/refusal.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { runJobInline } from '#test/support/jobs.ts';
-import { drawSteps, withTrace } from '#test/support/random-trace.ts';
+import { drawSteps, withTrace } from '#test/support/random/random-trace.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { headerWith } from '#test/support/trace.ts';
 

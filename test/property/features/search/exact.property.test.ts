@@ -1,7 +1,7 @@
 /** The exact answers to *Can it still change?*, in random runs whose packets and timers are handled by hand. */
 import { describe, expect, it } from 'vitest';
 import { breadth } from '#test/support/breadth.ts';
-import { auditAgainstSearch, auditRun, emptyAudit } from '#test/support/exact-audit.ts';
+import { auditAgainstSearch, auditRun, emptyAudit } from '#test/support/oracles/exact-audit.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const SIZES = [3, 5, 4, 3, 2];

@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { raftExact } from '#protocols/raft/exact/exact.ts';
 import { LONG, sample } from '#test/support/breadth.ts';
-import { areMatching, followExample, futureLeaders, type Logs } from '#test/support/paper-futures.ts';
-import { raftStarter } from '#test/support/raft-scene.ts';
-import { multisets, raftLogs, range } from '#test/support/reachable-states.ts';
+import { areMatching, followExample, futureLeaders, type Logs } from '#test/support/oracles/paper-futures.ts';
+import { raftStarter } from '#test/support/protocols/raft-scene.ts';
+import { multisets, raftLogs, range } from '#test/support/oracles/reachable-states.ts';
 
 /** Returns the counter-examples of the states in which the paper allows more. */
 function compare(states: readonly Logs[], newTerms: readonly number[]): string[] {

@@ -12,7 +12,7 @@ import type { ChallengeHeader } from '#features/teaching/challenge/setup.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { InlineBridge, useBridges } from '#test/component/support/harness.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/teaching/challenges.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { ReferenceEvaluator } from '../../view/claims/sentences.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';

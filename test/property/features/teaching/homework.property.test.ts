@@ -9,8 +9,8 @@ import { stepText } from '#cluster/step-syntax/step-text.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { handText } from '#scenario/trace/text.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { Player } from '#test/support/challenges.ts';
-import { brief, gradeLines, gradesOfSaved, homework } from '#test/support/homework.ts';
+import { Player } from '#test/support/teaching/challenges.ts';
+import { brief, gradeLines, gradesOfSaved, homework } from '#test/support/teaching/homework.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 

@@ -4,9 +4,9 @@ import { finish } from '#cluster/inline/replay.ts';
 import { misconceptionsOf, practiceKits } from '#protocols/practice.ts';
 import { lessonFileOf } from '#features/teaching/practice/lesson-file.ts';
 import { sampleSet, QUESTIONS_MAX } from '#features/teaching/practice/set.ts';
-import { POINTS_MAX } from '#test/support/blind-rules.ts';
-import { practiceLeads, writtenQuestions } from '#test/support/practice.ts';
-import { beliefScores } from '#test/support/students.ts';
+import { POINTS_MAX } from '#test/support/teaching/blind-rules.ts';
+import { practiceLeads, writtenQuestions } from '#test/support/teaching/practice.ts';
+import { beliefScores } from '#test/support/teaching/students.ts';
 
 const protocols = Object.keys(practiceKits);
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => i + 1);

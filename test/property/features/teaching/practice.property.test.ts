@@ -6,8 +6,8 @@ import { practiceKits } from '#protocols/practice.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { preparePractice } from '#features/teaching/practice/prepare.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { kindOf, solve, writtenQuestions, type WrittenQuestion } from '#test/support/practice.ts';
-import { beliefScores } from '#test/support/students.ts';
+import { kindOf, solve, writtenQuestions, type WrittenQuestion } from '#test/support/teaching/practice.ts';
+import { beliefScores } from '#test/support/teaching/students.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const protocols = Object.keys(practiceKits);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { lessonTexts } from '#protocols/lessons.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/teaching/challenges.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { clusterAt, stepsOf } from '#test/unit/features/teaching/lesson/learner.ts';
 import { ReferenceEvaluator } from '../../view/claims/sentences.ts';

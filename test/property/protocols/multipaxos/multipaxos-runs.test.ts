@@ -5,9 +5,9 @@ import { createHeader } from '#cluster/setup/run.ts';
 import type { TimedCommand } from '#cluster/script/scripted.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
-import { checkRun, type CheckedLogRun } from '#test/support/log-check.ts';
-import { logRun } from '#test/support/log-run.ts';
-import { randomRun, type RandomRun } from '#test/support/random-run.ts';
+import { checkRun, type CheckedLogRun } from '#test/support/protocols/log-check.ts';
+import { logRun } from '#test/support/random/log-run.ts';
+import { randomRun, type RandomRun } from '#test/support/random/random-run.ts';
 import { breadth, searchSeeds } from '#test/support/breadth.ts';
 
 const SEEDS_PER_TEST = 50;

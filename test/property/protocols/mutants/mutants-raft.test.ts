@@ -1,4 +1,4 @@
 // @module-tag slow
-import { testMutants } from '#test/support/mutant-tests.ts';
+import { testMutants } from '#test/support/protocols/mutant-tests.ts';
 
 testMutants('raft');

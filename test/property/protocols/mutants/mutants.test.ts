@@ -1,6 +1,6 @@
 import { test } from 'vitest';
 import { mutantsOf } from '#protocols/kits.ts';
-import { expectCaught } from '#test/support/mutant-tests.ts';
+import { expectCaught } from '#test/support/protocols/mutant-tests.ts';
 
 test.each(['paxos', 'multipaxos', 'raft', 'zab'].flatMap(mutantsOf).filter(({ control }) => control !== true))(
   'the fuzzer catches the $protocol mutant $name from the first start seed',

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { LATENCY_MAX_US } from '#cluster/network/faults/latency.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { answerTimes, LATENCY_STOPS, medianRoundTrips } from '#test/support/answer-times.ts';
+import { answerTimes, LATENCY_STOPS, medianRoundTrips } from '#test/support/protocols/answer-times.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { headerWith } from '#test/support/trace.ts';

@@ -6,7 +6,7 @@ import { mutantsOf } from '#protocols/kits.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { createRandom, nextItem } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { nextStep } from '#test/support/random-trace.ts';
+import { nextStep } from '#test/support/random/random-trace.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 
 /** The distant instances push the first out of the latest ones. */

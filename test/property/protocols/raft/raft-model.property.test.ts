@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createRandom, nextFloat, nextInteger, nextItem, shuffled } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { PaperRaft } from '#test/support/paper-raft.ts';
+import { PaperRaft } from '#test/support/oracles/paper-raft.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { Played } from '#test/support/trace.ts';
 

@@ -8,7 +8,7 @@ import { library } from '#scenario/library.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { breadth, LONG } from '#test/support/breadth.ts';
 import { drawGivenHeader } from '#test/support/given.ts';
-import { randomTraces } from '#test/support/random-trace.ts';
+import { randomTraces } from '#test/support/random/random-trace.ts';
 import { libraryRun } from '#test/support/scenarios.ts';
 
 export interface JudgedRun {

@@ -1,12 +1,12 @@
 /** The reference for the terminal's summary: each field of its JSON, and each line of its text. */
 import { isHarm } from '#protocols/kit/proofs/harm.ts';
 import { latencyIn } from '#cluster/results/summary.ts';
-import { survivalQuantile } from '#test/support/survival.ts';
+import { survivalQuantile } from '#test/support/protocols/survival.ts';
 import { HistoryRecorder } from '#cluster/checks/linearizability/history.ts';
 import type { RunReport } from '#session/terminal/run/report.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { checkNames, disasterOf } from '#protocols/proofs.ts';
-import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { isLinearizableByBruteForce } from '#test/support/oracles/brute-force.ts';
 import { isSameVote, nodesOf } from '../../view/claims/ledger.ts';
 import type { History } from './history.ts';
 

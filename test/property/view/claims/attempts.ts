@@ -1,7 +1,7 @@
 /** Holds every heading and cell of an unfolded slot against the packets and disks, searched naively by ballot. */
 import { formatRank, compareRanks, sameRank } from '#protocols/kit/votes/rank.ts';
 import { textOf } from '#protocols/log-service/command.ts';
-import { attemptsIn } from '#test/support/attempts.ts';
+import { attemptsIn } from '#test/support/view/attempts.ts';
 import { itemsOf } from '#util/shared-list.ts';
 import { attemptsAt } from '#cluster/world/attempt-log.ts';
 import type { AuditScene } from './scene.ts';

@@ -4,7 +4,7 @@ import { leaderOf } from '#view/model/leader.ts';
 import { marksOf, type DrawnLogCell } from '#view/stage/rows/logs.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { logCells } from '#test/support/log-cells.ts';
+import { logCells } from '#test/support/view/log-cells.ts';
 import { isSameVote, type LedgerVote } from './ledger.ts';
 import type { AuditScene } from './scene.ts';
 

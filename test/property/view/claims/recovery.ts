@@ -1,4 +1,4 @@
-import { wholeStory } from '#test/support/whole-story.ts';
+import { wholeStory } from '#test/support/view/whole-story.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { recoveryOf } from '#view/model/headline/recovery.ts';
 import { situationOf } from '#view/model/headline/situation.ts';

@@ -3,14 +3,14 @@ import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { mutantsOf, protocols } from '#protocols/kits.ts';
 import { library } from '#scenario/library.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { randomTraces } from '#test/support/random-trace.ts';
+import { randomTraces } from '#test/support/random/random-trace.ts';
 import { libraryRun, runOf } from '#test/support/scenarios.ts';
 import { closeCalls } from './close-calls.ts';
 import { transaction, TRANSACTIONS } from './transaction-runs.ts';
 import { createRandom } from '#util/random.ts';
 import { drawGivenHeader } from '#test/support/given.ts';
 import { givenProtocols } from '#cluster/setup/given.ts';
-import { drawSharedSyncs } from '#test/support/shared-syncs.ts';
+import { drawSharedSyncs } from '#test/support/random/shared-syncs.ts';
 
 export interface AuditedRun {
   readonly name: string;

@@ -3,7 +3,7 @@ import { latencyIn, type Service } from '#cluster/results/summary.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { Measures } from '#features/experiments/compare/measures.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
-import { survivalQuantile } from '#test/support/survival.ts';
+import { survivalQuantile } from '#test/support/protocols/survival.ts';
 import { configurationsOf } from './islands.ts';
 import { isMembershipChange, type DiskHolder } from './ledger.ts';
 import type { AuditScene } from './scene.ts';

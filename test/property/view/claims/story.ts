@@ -1,5 +1,5 @@
 import { ownValueOf } from '#view/model/own-value.ts';
-import type { followLines } from '#test/support/brief-lines.ts';
+import type { followLines } from '#test/support/view/brief-lines.ts';
 import type { AuditScene } from './scene.ts';
 import { checkStatement, chosenIn } from './truth.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { correctSubjects, faultySubjects, testsOf } from '#test/support/paxos-subjects.ts';
+import { correctSubjects, faultySubjects, testsOf } from '#test/support/programs/paxos-subjects.ts';
 
 test.each(faultySubjects)('the default test finds $name', async (subject) => {
   // Only a wrong reply shows some bugs of the register example, which takes longer than a broken rule.

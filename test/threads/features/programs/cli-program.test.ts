@@ -7,13 +7,13 @@ import { afterAll, expect, test } from 'vitest';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { LINUX, POSIX } from '#test/support/system.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { removeData } from '#test/support/live-folders.ts';
+import { removeData } from '#test/support/disks/live-folders.ts';
 
 const cli = join(outDir, 'cli', 'cli.cjs');
 const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
 const options = { cwd: folder, env: { ...process.env, TMPDIR: folder, TEMP: folder } };
 mkdirSync(join(folder, 'my'));
-copyFileSync(join(root, 'test/support/proxy-node.mjs'), join(folder, 'my/node.mjs'));
+copyFileSync(join(root, 'test/support/programs/proxy-node.mjs'), join(folder, 'my/node.mjs'));
 afterAll(() => removeData(folder));
 
 async function ended(child: ChildProcess, cue?: { readonly on: RegExp; readonly act: () => void }) {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { programHeader } from '#cluster/setup/program.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
-import { followLines } from '#test/support/brief-lines.ts';
+import { followLines } from '#test/support/view/brief-lines.ts';
 import { checkAttempts } from '#test/property/view/claims/attempts.ts';
 import { checkHeadline, checkSituation } from '#test/property/view/claims/audit.ts';
 import { checkDiscs } from '#test/property/view/claims/discs.ts';
@@ -13,9 +13,14 @@ import { checkEndings, checkStory } from '#test/property/view/claims/story.ts';
 import { checkStatement } from '#test/property/view/claims/truth.ts';
 import { checkWhy } from '#test/property/view/claims/why.ts';
 import { LONG } from '#test/support/breadth.ts';
-import { followPeriods } from '#test/support/follow-periods.ts';
-import { programsIn } from '#test/support/lock-step-run.ts';
-import { correctPaxosVariants, paxosMistakes, variantCommand, variantsFolder } from '#test/support/paxos-variants.ts';
+import { followPeriods } from '#test/support/view/follow-periods.ts';
+import { programsIn } from '#test/support/programs/lock-step-run.ts';
+import {
+  correctPaxosVariants,
+  paxosMistakes,
+  variantCommand,
+  variantsFolder,
+} from '#test/support/programs/paxos-variants.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const VARIANTS = LONG

@@ -6,8 +6,8 @@ import { recentRun } from '#session/run/runs.ts';
 import { CANCELLED } from '#session/contract/contract.ts';
 import { recentRuns, recover } from '#session/files/recent-runs.ts';
 import { eventually } from '#test/support/eventually.ts';
-import { programApp } from '#test/support/program-app.ts';
-import { shellNode } from '#test/support/shell-node.ts';
+import { programApp } from '#test/support/programs/program-app.ts';
+import { shellNode } from '#test/support/programs/shell-node.ts';
 import { POSIX } from '#test/support/system.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

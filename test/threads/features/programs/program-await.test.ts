@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { edited } from '#test/support/program-bugs.ts';
+import { edited } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const INIT = { type: 'init', node_id: 'n1', node_ids: ['n1'] };

@@ -6,7 +6,7 @@ import { follow, GO_PAGES } from '#test/manual/follow.ts';
 import { pages } from '#test/manual/pages.ts';
 import { fetchPySyncObj } from '#test/pysyncobj/set-up.ts';
 import { jsonLines, synod } from '#test/released/released.ts';
-import { FAULTLESS, programsIn, runUnderFaults } from '#test/support/lock-step-run.ts';
+import { FAULTLESS, programsIn, runUnderFaults } from '#test/support/programs/lock-step-run.ts';
 
 let command: string;
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { breadth } from '#test/support/breadth.ts';
-import { FAULTLESS, programsIn, runUnderFaults } from '#test/support/lock-step-run.ts';
+import { FAULTLESS, programsIn, runUnderFaults } from '#test/support/programs/lock-step-run.ts';
 import { PYTHON } from '#test/support/system.ts';
 
 const examples = join(root, 'src', 'features', 'programs', 'examples');

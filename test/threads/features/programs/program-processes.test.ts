@@ -12,10 +12,10 @@ import { startPrograms } from '#features/programs/processes/processes.ts';
 import { anchorPaths } from '#features/programs/processes/shell-command.ts';
 import type { ProgramProcess } from '#protocols/kit/programs.ts';
 import { STATE_MS } from '#test/support/timeouts.ts';
-import { programWorker, testEntry } from '#test/support/workers.ts';
+import { programWorker, testEntry } from '#test/support/threads/workers.ts';
 import { LINUX } from '#test/support/system.ts';
 import { SLOW } from '#test/support/tiers.ts';
-import { removeData } from '#test/support/live-folders.ts';
+import { removeData } from '#test/support/disks/live-folders.ts';
 
 const KEEP = { erase: false };
 const ERASE = { erase: true };

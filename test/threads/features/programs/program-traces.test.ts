@@ -8,9 +8,14 @@ import { outDir } from '#build/setup/paths.mjs';
 import { startPrograms } from '#features/programs/processes/processes.ts';
 import { mistakeTraces } from '#features/programs/examples/traces.ts';
 import { sample } from '#test/support/breadth.ts';
-import { removeData } from '#test/support/live-folders.ts';
-import { correctPaxosVariants, paxosMistakes, variantCommand, variantsFolder } from '#test/support/paxos-variants.ts';
-import { playProgram, startFor } from '#test/support/program-trace.ts';
+import { removeData } from '#test/support/disks/live-folders.ts';
+import {
+  correctPaxosVariants,
+  paxosMistakes,
+  variantCommand,
+  variantsFolder,
+} from '#test/support/programs/paxos-variants.ts';
+import { playProgram, startFor } from '#test/support/programs/program-trace.ts';
 
 const FAULTY_STEPS = {
   'promise-not-saved': 5,

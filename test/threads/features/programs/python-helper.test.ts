@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { blocksOf, pages } from '#test/manual/pages.ts';
-import { countedTest, withProcesses } from '#test/support/counted-test.ts';
-import { edited, type Edit } from '#test/support/program-bugs.ts';
+import { countedTest, withProcesses } from '#test/support/programs/counted-test.ts';
+import { edited, type Edit } from '#test/support/programs/program-bugs.ts';
 import { PYTHON } from '#test/support/system.ts';
 
 const INIT = { type: 'init', msg_id: 1, node_id: 'n1', node_ids: ['n1'], lockstep: { version: 1, seed: 1, now: 0 } };

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { endingText, runElectron, systemAdvice } from '#build/setup/electron-failure.mjs';
 import { POSIX } from '#test/support/system.ts';
-import { scratch } from '#test/support/thread-cluster.ts';
+import { scratch } from '#test/support/threads/thread-cluster.ts';
 
 /** Runs a shell script in Electron's place. */
 function run(script: string, mode = 0o755): Promise<number> {

@@ -13,9 +13,9 @@ import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { Json } from '#protocols/kit/protocol.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { packedSave } from '#test/support/packed-save.ts';
+import { packedSave } from '#test/support/disks/packed-save.ts';
 import { puppet, puppetHeader } from '#test/support/puppet.ts';
-import { wildRun } from '#test/support/wild-run.ts';
+import { wildRun } from '#test/support/random/wild-run.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const save = (key: string, value: Json) => packedSave([{ key, value }]);

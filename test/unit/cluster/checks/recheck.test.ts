@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { createRecheck } from '#cluster/checks/recheck.ts';
 import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { programRun, proxyTo } from '#test/support/memory-programs.ts';
+import { programRun, proxyTo } from '#test/support/programs/memory-programs.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 
 /** One vote of n2 breaks its promise, and chooses a second value. */

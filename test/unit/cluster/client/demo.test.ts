@@ -10,7 +10,7 @@ import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { confusedPairs } from '#test/support/deuteranopia.ts';
+import { confusedPairs } from '#test/support/oracles/deuteranopia.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { headerWith, Played } from '#test/support/trace.ts';

@@ -7,7 +7,7 @@ import { speedSchema } from '#session/contract/schemas.ts';
 import { defaultNetwork } from '#cluster/network/settings.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { createRandom } from '#util/random.ts';
 
 describe('commands', () => {

@@ -9,7 +9,7 @@ import { directionKey } from '#cluster/network/topology.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { randomCommand, randomRun } from '#test/support/random-run.ts';
+import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 
 const LATENCY = 100_000;

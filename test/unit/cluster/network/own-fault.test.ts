@@ -13,7 +13,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { naps } from '#test/support/naps.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
 import { FUZZ_PLAN_DEFAULT } from '#features/fuzz/job.ts';
-import { drawsDigest, releasedSeeds } from '#test/support/fuzz-seeds.ts';
+import { drawsDigest, releasedSeeds } from '#test/support/random/fuzz-seeds.ts';
 
 const head = 'synod: 1\ntitle: Test\nprotocol: paxos\n';
 

@@ -12,9 +12,9 @@ import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { traced } from '#test/support/traced.ts';
-import { wildRun } from '#test/support/wild-run.ts';
+import { wildRun } from '#test/support/random/wild-run.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 interface RecordedRun {

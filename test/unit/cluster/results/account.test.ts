@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Latencies } from '#cluster/results/latencies.ts';
 import { estimateText } from '#view/results/service-text.ts';
-import { survivalQuantile } from '#test/support/survival.ts';
+import { survivalQuantile } from '#test/support/protocols/survival.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { createRandom, nextInteger } from '#util/random.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wholeStory } from '#test/support/whole-story.ts';
+import { wholeStory } from '#test/support/view/whole-story.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import { applyEvent, createWorld } from '#cluster/world/world.ts';
@@ -7,9 +7,9 @@ import type { Programs } from '#protocols/kit/programs.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { LOG_START } from '#test/support/events.ts';
-import { followPeriods } from '#test/support/follow-periods.ts';
-import { memoryPrograms, type MemoryProgram } from '#test/support/memory-programs.ts';
-import { disguised, edited, inMemory } from '#test/support/program-bugs.ts';
+import { followPeriods } from '#test/support/view/follow-periods.ts';
+import { memoryPrograms, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
+import { disguised, edited, inMemory } from '#test/support/programs/program-bugs.ts';
 import { reported } from '#test/support/reported.ts';
 import { recoveryOf } from '#view/model/headline/recovery.ts';
 

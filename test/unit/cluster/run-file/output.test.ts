@@ -13,7 +13,7 @@ import { textChecksum } from '#cluster/run-file/text-sum.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { readStreamText } from '#session/files/run-file.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
+import { primaryCopy, programRun } from '#test/support/programs/memory-programs.ts';
 import { shortRunText, shortRunFile } from '#test/support/run-files.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -3,7 +3,7 @@ import { Measures } from '#features/experiments/compare/measures.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { played } from '#test/support/scenarios.ts';
-import { ALL_SLOW, slowDisk, writersRun } from '#test/support/shared-syncs.ts';
+import { ALL_SLOW, slowDisk, writersRun } from '#test/support/random/shared-syncs.ts';
 import { DiagramLog } from '#view/picture/diagram/trace.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { Reader } from '#util/codec.ts';

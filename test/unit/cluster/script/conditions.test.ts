@@ -10,8 +10,8 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { createRandom, nextInteger } from '#util/random.ts';
 import { Driver } from '#test/support/driver.ts';
 import { eventsOf, writeEvent, type UnnumberedEvent } from '#test/support/events.ts';
-import { randomConditions } from '#test/support/random-conditions.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomConditions } from '#test/support/random/random-conditions.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 
 const paxos = protocolNamed('paxos');

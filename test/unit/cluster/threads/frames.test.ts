@@ -15,7 +15,7 @@ import { createRandom, nextInteger } from '#util/random.ts';
 import type { NodeView } from '#protocols/kit/protocol.ts';
 import { LOG_START, eventsOf } from '#test/support/events.ts';
 import { puppet, puppetHeader, puppetScript } from '#test/support/puppet.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 
 const playback = { playing: true, speed: 1 } as const;

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createHeader, type Run } from '#cluster/setup/run.ts';
 import type { FromRouter } from '#cluster/threads/messages.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { FakeCluster } from '#test/support/fake-nodes.ts';
+import { FakeCluster } from '#test/support/threads/fake-nodes.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { puppet, puppetHeader, puppetScript } from '#test/support/puppet.ts';
 import { eventually } from '#test/support/eventually.ts';

@@ -15,7 +15,7 @@ import {
 } from '#cluster/world/world.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const C1 = 16;

@@ -15,7 +15,7 @@ import { acceptedBy } from '#cluster/world/votes.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { slotRecord } from '#protocols/paxos/machine/state.ts';
 import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 import { slowUnless } from '#test/support/tiers.ts';
 
 const header = createHeader(protocolNamed('paxos'), { nodes: 3, seed: 1 });

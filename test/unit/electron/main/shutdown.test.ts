@@ -4,7 +4,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { App, BrowserWindow } from 'electron';
 import { expect, it, vi } from 'vitest';
 import { setUpShutdown } from '#electron/main/shutdown.ts';
-import { FailingDisk } from '#test/support/failing-disk.ts';
+import { FailingDisk } from '#test/support/disks/failing-disk.ts';
 
 /** Emits an event as Electron does. @returns whether no listener prevented it */
 function isAllowed(emitter: EventEmitter, name: string): boolean {

@@ -9,7 +9,7 @@ import { FindingFiles } from '#features/fuzz/cli/finding-files.ts';
 import { futureFinding } from '#features/search/futures/future-finding.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
-import { FailingDisk, type HostName, type OpenApp } from '#test/support/failing-disk.ts';
+import { FailingDisk, type HostName, type OpenApp } from '#test/support/disks/failing-disk.ts';
 import { runInline } from '#test/support/inline-jobs.ts';
 
 interface Work {

@@ -13,8 +13,15 @@ import { shrinkingProgram } from '#features/fuzz/shrink/program.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { disguised, edited, inMemory, paxosBugs, raftBugs, WITHOUT_NO_OP } from '#test/support/program-bugs.ts';
-import type { Edit } from '#test/support/program-bugs.ts';
+import {
+  disguised,
+  edited,
+  inMemory,
+  paxosBugs,
+  raftBugs,
+  WITHOUT_NO_OP,
+} from '#test/support/programs/program-bugs.ts';
+import type { Edit } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const raft = (edits: readonly Edit[] = []): string => edited('javascript/raft.mjs', edits);

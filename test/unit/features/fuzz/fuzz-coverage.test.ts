@@ -9,7 +9,7 @@ import { finish } from '#cluster/inline/replay.ts';
 import { unsampledSettings } from '#protocols/kit/config/sample.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { fuzzable } from '#protocols/proofs.ts';
-import { commandFeatures, headerFeatures, scenarioFeatures } from '#test/support/fuzz-coverage.ts';
+import { commandFeatures, headerFeatures, scenarioFeatures } from '#test/support/random/fuzz-coverage.ts';
 
 const SEEDS_MAX = 400;
 

@@ -5,7 +5,7 @@ import { FuzzTally, RUNS } from '#features/fuzz/tally.ts';
 import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { finish } from '#cluster/inline/replay.ts';
-import { memoryPrograms, primaryCopy, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { memoryPrograms, primaryCopy, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 
 const program = { command: './my node', firstName: 1, faults: ['crash'] } as const;
 const request: FuzzRequest = {

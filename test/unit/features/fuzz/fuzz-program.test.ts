@@ -8,7 +8,7 @@ import type { Finding } from '#features/search/job.ts';
 import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
-import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { memoryPrograms, primaryCopy, proxyTo, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const RUNS = 8;

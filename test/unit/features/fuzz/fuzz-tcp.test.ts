@@ -13,8 +13,8 @@ import { withScript } from '#features/fuzz/shrink/commands.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { memoryPrograms, primaryCopy, proxyTo } from '#test/support/memory-programs.ts';
-import { edited, inMemory, raftBugs, snapshotRaft } from '#test/support/program-bugs.ts';
+import { memoryPrograms, primaryCopy, proxyTo } from '#test/support/programs/memory-programs.ts';
+import { edited, inMemory, raftBugs, snapshotRaft } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const NEEDS = 'needs a message to overtake another';

@@ -3,7 +3,7 @@ import type { ExploreRequest, JobUpdate } from '#features/search/job.ts';
 import { Exploration, exploreJob } from '#features/search/explore/explore-job.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
-import { ONLY_STUCK } from '#test/support/mutant-tests.ts';
+import { ONLY_STUCK } from '#test/support/protocols/mutant-tests.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { ProtocolError } from '#protocols/kit/protocol.ts';
 import { parseScenario } from '#scenario/parse.ts';

@@ -8,9 +8,9 @@ import type { Out, ServerState } from '#protocols/raft/machine/state.ts';
 import { CONTACT, ELECTION } from '#protocols/raft/machine/timers.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { areMatching, leadersOf, type Logs } from '#test/support/paper-futures.ts';
-import { raftStarter } from '#test/support/raft-scene.ts';
-import { raftLogs } from '#test/support/reachable-states.ts';
+import { areMatching, leadersOf, type Logs } from '#test/support/oracles/paper-futures.ts';
+import { raftStarter } from '#test/support/protocols/raft-scene.ts';
+import { raftLogs } from '#test/support/oracles/reachable-states.ts';
 
 vi.mock('#protocols/raft/machine/messages.ts', async (original) => ({
   ...(await original<object>()),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { skippedSteps } from '#scenario/trace/lines.ts';
-import { attemptsIn } from '#test/support/attempts.ts';
+import { attemptsIn } from '#test/support/view/attempts.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 
 const EXAM = { names: ['A', 'B', 'C', 'P1', 'P2'], acceptors: ['A', 'B', 'C'] };

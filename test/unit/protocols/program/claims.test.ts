@@ -11,10 +11,10 @@ import { isStuck } from '#view/model/why/stuck.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { readableEntry } from '#protocols/program/lin-kv.ts';
 import { rowsTable } from '#view/stage/rows/table.ts';
-import { logCells } from '#test/support/log-cells.ts';
+import { logCells } from '#test/support/view/log-cells.ts';
 import { cardsOf } from '#view/stage/nodes/cards.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { programRun, proxyTo, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 function watch({ cluster, header }: ReturnType<typeof programRun>) {

@@ -4,7 +4,13 @@ import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import { layOut } from '#view/history/layout.ts';
 import { leaderFault } from '#cluster/script/leader-faults.ts';
-import { primaryCopy, programRun, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
+import {
+  primaryCopy,
+  programRun,
+  proxyTo,
+  type Line,
+  type MemoryProgram,
+} from '#test/support/programs/memory-programs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 type Run = ReturnType<typeof programRun>;

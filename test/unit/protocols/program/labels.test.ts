@@ -19,7 +19,7 @@ import {
   save,
   sent,
   vote,
-} from '../../../support/label-steps.ts';
+} from '../../../support/programs/label-steps.ts';
 
 const OWN = '. n1 sent no message for its vote in 1, but relied on it';
 const order = (how, lower, higher) =>

@@ -6,7 +6,13 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import { memoryPrograms, primaryCopy, programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import {
+  memoryPrograms,
+  primaryCopy,
+  programRun,
+  proxyTo,
+  type MemoryProgram,
+} from '#test/support/programs/memory-programs.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

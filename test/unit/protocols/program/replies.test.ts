@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { answerOf } from '#protocols/program/lin-kv.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { memoryPrograms, programRun, proxyTo, type Line } from '#test/support/memory-programs.ts';
+import { memoryPrograms, programRun, proxyTo, type Line } from '#test/support/programs/memory-programs.ts';
 
 const operations = {
   get: { type: 'get', key: '1' },

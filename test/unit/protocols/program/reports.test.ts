@@ -9,7 +9,7 @@ import { CLIENT_FIRST } from '#protocols/kit/protocol.ts';
 import { ExpectationJudge, expectedOf } from '#scenario/expectations/expect.ts';
 import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { memoryPrograms } from '#test/support/memory-programs.ts';
+import { memoryPrograms } from '#test/support/programs/memory-programs.ts';
 
 /** A command, or a server and the reports of one of its steps. */
 type Step = Command | [node: number, ...reports: object[]];

@@ -4,7 +4,7 @@ import { rowWith, sentence } from '#view/text/log.ts';
 import { canonical, partsOf } from '#protocols/program/json-text.ts';
 import { program } from '#protocols/program/machine.ts';
 import { callService, createServices } from '#protocols/program/services.ts';
-import { primaryCopy, programRun, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { primaryCopy, programRun, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 
 const idle = { clients: 0 };
 const ignore = (): void => {};

@@ -15,8 +15,8 @@ import { ownValueOf } from '#view/model/own-value.ts';
 import { phaseProgress } from '#view/model/headline/phases.ts';
 import { proposalSlot } from '#view/model/proposal-slot.ts';
 import { cellTexts } from '#view/stage/rows/attempts/words.ts';
-import { attemptsIn } from '../../../support/attempts.ts';
-import { followPeriods } from '../../../support/follow-periods.ts';
+import { attemptsIn } from '../../../support/view/attempts.ts';
+import { followPeriods } from '../../../support/view/follow-periods.ts';
 import {
   accept,
   crash,
@@ -28,8 +28,8 @@ import {
   save,
   sent,
   vote,
-} from '../../../support/label-steps.ts';
-import { briefLinesOf } from '../../../support/brief-lines.ts';
+} from '../../../support/programs/label-steps.ts';
+import { briefLinesOf } from '../../../support/view/brief-lines.ts';
 import { outcome } from '../../../support/scenarios.ts';
 
 const prepare = (ballot) => sent({ is: 'prepare', ballot });

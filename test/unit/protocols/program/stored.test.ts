@@ -5,7 +5,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { lateText, readStored, stuckText } from '#protocols/program/stored-text.ts';
-import { memoryPrograms, programRun, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { memoryPrograms, programRun, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 
 const exception = { error: 'KeyError: 1', place: 'my.py, line 3', source: 'a[1]' };
 const ending =

@@ -3,7 +3,7 @@ import type { Command } from '#cluster/commands/commands.ts';
 import { programHeader } from '#cluster/setup/program.ts';
 import { ENGINE_REPORTED_TERMS } from '#protocols/kit/engine.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { memoryPrograms, programRun } from '#test/support/memory-programs.ts';
+import { memoryPrograms, programRun } from '#test/support/programs/memory-programs.ts';
 
 type Message = [dest: string, body: object];
 /** A command, or what n1 prints in one step. */

@@ -8,7 +8,7 @@ import { actsOf } from '#session/run/branch-names.ts';
 import { Branches } from '#session/run/branches.ts';
 import { selectBranch } from '#session/terminal/files/branch.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { followPeriods } from '#test/support/follow-periods.ts';
+import { followPeriods } from '#test/support/view/follow-periods.ts';
 import { runOf } from '#test/support/scenarios.ts';
 
 const { header } = runOf('synod: 1\ntitle: Names\nprotocol: paxos\nnodes: 3\nnames: [Ann, Bob, Cy]\n');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ownHost, ranOnThisMachine } from '#util/system/machine.ts';
 import { ownIdentity } from '#util/system/process-identity.ts';
 import { LINUX } from '#test/support/system.ts';
-import { replace } from '#test/support/windows.ts';
+import { replace } from '#test/support/disks/windows.ts';
 
 test('a machine knows its processes after it is renamed, and no others', () => {
   const before = ownIdentity();

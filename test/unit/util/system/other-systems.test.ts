@@ -13,7 +13,7 @@ import { SessionJournal } from '#session/files/session-journal.ts';
 import { LevelStorage } from '#cluster/threads/storage/level.ts';
 import { checkTarget, saveText } from '#util/system/write-file.ts';
 import { shortRunFile } from '#test/support/run-files.ts';
-import { refuse, replace, useWindowsFiles } from '#test/support/windows.ts';
+import { refuse, replace, useWindowsFiles } from '#test/support/disks/windows.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const { run, end, digest } = shortRunFile();

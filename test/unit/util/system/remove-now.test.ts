@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { scratch } from '#test/support/thread-cluster.ts';
+import { scratch } from '#test/support/threads/thread-cluster.ts';
 import { removeNow } from '#util/system/busy-files.ts';
 
 test('a folder is removed with its contents, but not with what a link in it points to', () => {

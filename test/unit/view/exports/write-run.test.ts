@@ -7,7 +7,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import type { Reel } from '#view/stage/film/film.ts';
 import { sample } from '#test/support/breadth.ts';
-import { exported } from '#test/support/exported.ts';
+import { exported } from '#test/support/view/exported.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

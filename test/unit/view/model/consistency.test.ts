@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { protocolNamed } from '#protocols/kits.ts';
 import { withNames } from '#util/names.ts';
 import { ownValueOf } from '#view/model/own-value.ts';
-import { briefLinesOf } from '#test/support/brief-lines.ts';
+import { briefLinesOf } from '#test/support/view/brief-lines.ts';
 import { situationOf } from '#view/model/headline/situation.ts';
 import { whyChosen } from '#view/model/why/choice.ts';
 import { whyStuck } from '#view/model/why/stuck.ts';

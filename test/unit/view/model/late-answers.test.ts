@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { faceIn } from '#view/model/cluster.ts';
 import { cellSentence, cellTexts } from '#view/stage/rows/attempts/words.ts';
-import { attemptsIn } from '#test/support/attempts.ts';
-import { briefLinesOf } from '#test/support/brief-lines.ts';
+import { attemptsIn } from '#test/support/view/attempts.ts';
+import { briefLinesOf } from '#test/support/view/brief-lines.ts';
 import { reportedJson } from '#test/support/reported.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { demoValue } from '#cluster/client/demo-values.ts';
 import { VALUES } from '#protocols/paxos/practice/acceptors.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { ciede2000, confusedPairs } from '#test/support/deuteranopia.ts';
+import { ciede2000, confusedPairs } from '#test/support/oracles/deuteranopia.ts';
 import { NEUTRAL_INK, outcomeInk, valueInk } from '#view/picture/inks.ts';
 import { hueOfRound } from '#view/picture/term-palette.ts';
 import { rivalInks } from '#view/picture/value-palette.ts';

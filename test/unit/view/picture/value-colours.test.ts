@@ -7,7 +7,7 @@ import { demoValue } from '#cluster/client/demo-values.ts';
 import { rivalInks, solidOf } from '#view/picture/value-palette.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { breadth } from '#test/support/breadth.ts';
-import { exported } from '#test/support/exported.ts';
+import { exported } from '#test/support/view/exported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { replayed, traced } from '#test/support/traced.ts';
 import { headerWith, Played } from '#test/support/trace.ts';

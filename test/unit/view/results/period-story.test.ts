@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { wholeStory } from '#test/support/whole-story.ts';
+import { wholeStory } from '#test/support/view/whole-story.ts';
 import { periodColumns, periodsMarkdown } from '#view/results/period-table.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
 import { finish } from '#cluster/inline/replay.ts';
-import { programRun } from '#test/support/memory-programs.ts';
+import { programRun } from '#test/support/programs/memory-programs.ts';
 import { reported, reportedJson } from '#test/support/reported.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 

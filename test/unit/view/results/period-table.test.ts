@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { periodsCsv } from '#view/results/period-json.ts';
 import { periodColumns, periodsMarkdown, periodTexts } from '#view/results/period-table.ts';
 import { protocolNamed, protocolOf } from '#protocols/kits.ts';
-import { exported } from '#test/support/exported.ts';
+import { exported } from '#test/support/view/exported.ts';
 import { withNames } from '#util/names.ts';
 import { resultsHtml, runCaption } from '#view/text/results-report.ts';
 import { periodsIn, split, type Timed } from '#test/unit/cluster/results/periods.ts';

@@ -9,7 +9,7 @@ import { markOf, markOfChoice, markOfCommand } from '#cluster/replayer/marks.ts'
 import type { Json } from '#protocols/kit/protocol.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { eventsOf, type UnnumberedEvent } from '#test/support/events.ts';
-import { randomRun } from '#test/support/random-run.ts';
+import { randomRun } from '#test/support/random/random-run.ts';
 
 const protocol = protocolNamed('multipaxos');
 const header = createHeader(protocol, { nodes: 3, clients: 2, seed: 1 });

@@ -1,5 +1,5 @@
 /** Counts a run's rows again from its exported events. It imports nothing of the product, and favours clarity over speed. */
-import { survivalQuantile } from '#test/support/survival.ts';
+import { survivalQuantile } from '#test/support/protocols/survival.ts';
 
 const isServer = (node) => node < 16;
 

@@ -4,7 +4,7 @@ import { noServiceIn } from '#cluster/checks/incident/no-service.ts';
 import { wrongReplyIn } from '#cluster/checks/incident/wrong-reply.ts';
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { clientViewOf } from '#features/fuzz/program/explain.ts';
-import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
+import { primaryCopy, programRun } from '#test/support/programs/memory-programs.ts';
 
 function incidentOf({ events, cluster }: ReturnType<typeof programRun>) {
   const end = { at: cluster.now, seq: cluster.scheduler.log.seq };

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
-import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { isLinearizableByBruteForce } from '#test/support/oracles/brute-force.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
 
 it('the checker agrees with brute force on failed swaps among unanswered writes', () => {

@@ -4,7 +4,7 @@ import { HistoryFileError, readHistory } from '#cluster/checks/linearizability/r
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { callText } from '#cluster/checks/linearizability/sentences.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
-import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { simulatedHistory } from '#test/support/random/simulated-history.ts';
 
 const head = { format: 'synod-history', version: 1 };
 

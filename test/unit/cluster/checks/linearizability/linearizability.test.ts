@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory, ModelError } from '#cluster/checks/linearizability/check.ts';
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { isLinearizableByBruteForce } from '#test/support/brute-force.ts';
+import { isLinearizableByBruteForce } from '#test/support/oracles/brute-force.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
-import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { simulatedHistory } from '#test/support/random/simulated-history.ts';
 import { databaseVerdicts, registerVerdicts } from './verdicts.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

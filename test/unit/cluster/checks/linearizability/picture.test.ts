@@ -12,7 +12,7 @@ import { libraryText } from '#scenario/library.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
 import { runOf } from '#test/support/scenarios.ts';
-import { simulatedHistory } from '#test/support/simulated-history.ts';
+import { simulatedHistory } from '#test/support/random/simulated-history.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 function eventsOfScenario(name: string) {

@@ -6,7 +6,7 @@ import { handViewIn } from '#cluster/by-hand/cluster-view.ts';
 import { replay } from '#cluster/inline/replay.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import type { WaitingMessage } from '#protocols/kit/trace.ts';
-import { primaryCopy, programRun } from '#test/support/memory-programs.ts';
+import { primaryCopy, programRun } from '#test/support/programs/memory-programs.ts';
 import { headerWith, Played } from '#test/support/trace.ts';
 
 const EXAM = { names: ['A', 'B', 'C', 'P1', 'P2'], acceptors: ['A', 'B', 'C'] };

@@ -20,7 +20,7 @@ import {
   removeLeftoverRuns,
 } from '#electron/main/launch/data-folder.ts';
 import { POSIX } from '#test/support/system.ts';
-import { refuse, replace } from '#test/support/windows.ts';
+import { refuse, replace } from '#test/support/disks/windows.ts';
 
 /** Higher than any possible process ID. */
 const GONE = 2 ** 22 + 1;

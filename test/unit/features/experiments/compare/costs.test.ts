@@ -1,7 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decisionCost, electionCost, LEADER_PROTOCOLS, PROTOCOLS, SERVERS } from '#test/support/decision-costs.ts';
+import {
+  decisionCost,
+  electionCost,
+  LEADER_PROTOCOLS,
+  PROTOCOLS,
+  SERVERS,
+} from '#test/support/protocols/decision-costs.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../../../../docs/reference/performance.md'), 'utf8');
 

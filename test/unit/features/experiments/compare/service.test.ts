@@ -17,7 +17,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { toScenario } from '#scenario/writing/to-scenario.ts';
 import { breadth } from '#test/support/breadth.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { survivalQuantile } from '#test/support/survival.ts';
+import { survivalQuantile } from '#test/support/protocols/survival.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 const S = 1_000_000;

@@ -19,7 +19,7 @@ import { finish } from '#cluster/inline/replay.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { breadth, LONG, sample } from '#test/support/breadth.ts';
-import { snapshotRaft, snapshotRaftBugs, type Edit } from '#test/support/program-bugs.ts';
+import { snapshotRaft, snapshotRaftBugs, type Edit } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 function requestOf(faults: readonly ProgramFault[] = usualFaults, command = './node'): FuzzRequest {

@@ -8,7 +8,7 @@ import type { FuzzRun } from '#features/fuzz/run.ts';
 import type { FuzzRequest } from '#features/fuzz/job.ts';
 import { JudgedRun } from '#features/fuzz/judge/judged-run.ts';
 import { finish } from '#cluster/inline/replay.ts';
-import { memoryPrograms, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { memoryPrograms, proxyTo, type Line, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 
 const SECOND = 1_000_000;
 const request: FuzzRequest = {

@@ -9,9 +9,9 @@ import type { ParsedTestOptions } from '#features/fuzz/cli/test/definition.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { countedTest } from '#test/support/counted-test.ts';
-import { decreeMistakes, decreePrograms, decreeStyles, WITHOUT_RETRY } from '#test/support/decree-edits.ts';
-import type { Edit } from '#test/support/program-bugs.ts';
+import { countedTest } from '#test/support/programs/counted-test.ts';
+import { decreeMistakes, decreePrograms, decreeStyles, WITHOUT_RETRY } from '#test/support/programs/decree-edits.ts';
+import type { Edit } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const ONE = { instances: 1 };

@@ -9,7 +9,13 @@ import { WallClockTester } from '#features/fuzz/test/wall-clock.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
-import { memoryPrograms, primaryCopy, proxyTo, type Line, type MemoryProgram } from '#test/support/memory-programs.ts';
+import {
+  memoryPrograms,
+  primaryCopy,
+  proxyTo,
+  type Line,
+  type MemoryProgram,
+} from '#test/support/programs/memory-programs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 /** A lock-step round takes this long, so that the number of rounds does not depend on the machine. */

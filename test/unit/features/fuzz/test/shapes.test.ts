@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { breadth, sample } from '#test/support/breadth.ts';
-import { countedTest } from '#test/support/counted-test.ts';
-import { decreeMistakes, decreePrograms } from '#test/support/decree-edits.ts';
+import { countedTest } from '#test/support/programs/counted-test.ts';
+import { decreeMistakes, decreePrograms } from '#test/support/programs/decree-edits.ts';
 import {
   decreeShapes,
   otherOrders,
@@ -9,8 +9,8 @@ import {
   shapeMistakes,
   skips,
   statesQuorums,
-} from '#test/support/decree-shapes.ts';
-import type { Edit } from '#test/support/program-bugs.ts';
+} from '#test/support/programs/decree-shapes.ts';
+import type { Edit } from '#test/support/programs/program-bugs.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const tested = (edits: readonly Edit[], limit = 30) =>

@@ -12,7 +12,7 @@ import { TestTally } from '#features/fuzz/test/tally.ts';
 import type { RoundResult, TestRequest, TestRound } from '#features/fuzz/test/test.ts';
 import { WallClockTester } from '#features/fuzz/test/wall-clock.ts';
 import { finish } from '#cluster/inline/replay.ts';
-import { memoryPrograms, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { memoryPrograms, proxyTo, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 
 const request: TestRequest = {
   ...{ type: 'test', protocol: 'program', mutant: null, mode: 'lock-step', seed: 1, nodes: 3, seconds: 1 },

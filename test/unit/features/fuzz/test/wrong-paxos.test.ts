@@ -8,7 +8,7 @@ import { sampleProgramRun, timingOf, trialRun } from '#features/fuzz/program/sam
 import { defaultFaults, usualFaults } from '#features/fuzz/program/target.ts';
 import { mistakeTraces } from '#features/programs/examples/traces.ts';
 import { sample } from '#test/support/breadth.ts';
-import { countedTest } from '#test/support/counted-test.ts';
+import { countedTest } from '#test/support/programs/counted-test.ts';
 import {
   BACKOFF_AT_NACK,
   decreeMistakes,
@@ -17,9 +17,9 @@ import {
   RETRY_AT_NACK,
   STRICT_ACCEPTOR,
   wrongChoices,
-} from '#test/support/decree-edits.ts';
-import type { Edit } from '#test/support/program-bugs.ts';
-import { playProgram, startFor } from '#test/support/program-trace.ts';
+} from '#test/support/programs/decree-edits.ts';
+import type { Edit } from '#test/support/programs/program-bugs.ts';
+import { playProgram, startFor } from '#test/support/programs/program-trace.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const ONE = { instances: 1 };

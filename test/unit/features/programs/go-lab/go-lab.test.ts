@@ -9,7 +9,7 @@ import { commandOf, goLabOf } from '#protocols/program/go-lab/command.ts';
 import { layoutOf } from '#features/programs/go-lab/layout.ts';
 import { labOverlay, moduleOverlay } from '#features/programs/go-lab/overlay.ts';
 import { goLabCommand } from '#session/launch/options.mjs';
-import { writeLab } from '#test/support/go-lab.ts';
+import { writeLab } from '#test/support/programs/go-lab.ts';
 
 let folder: string;
 beforeEach(() => void (folder = realpathSync(mkdtempSync(join(tmpdir(), 'synod-lab-')))));

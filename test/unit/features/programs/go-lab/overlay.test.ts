@@ -10,7 +10,7 @@ import { labOverlay, MAIN_PACKAGE } from '#features/programs/go-lab/overlay.ts';
 import { runtimeOverlay } from '#features/programs/go-lab/runtime.ts';
 import { probeProgram } from '#features/programs/processes/probe.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
-import { writeLab } from '#test/support/go-lab.ts';
+import { writeLab } from '#test/support/programs/go-lab.ts';
 
 const POSIX = process.platform !== 'win32';
 const RUNTIME = {

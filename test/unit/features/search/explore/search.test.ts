@@ -4,7 +4,7 @@ import { Locals } from '#features/search/explore/locals.ts';
 import { scopeOf } from '#features/search/explore/scope.ts';
 import { DatagramSearch } from '#features/search/explore/search.ts';
 import type { PaxosConfig } from '#protocols/paxos/machine/config.ts';
-import { exploreNaively } from '#test/support/naive-explore.ts';
+import { exploreNaively } from '#test/support/oracles/naive-explore.ts';
 import { sample } from '#test/support/breadth.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 

@@ -5,7 +5,7 @@ import { quorumsOf } from '#protocols/kit/spec/quorums.ts';
 import { search, type SpecSearchOutcome, type SpecSearchOptions } from '#features/search/spec/search.ts';
 import { bitsOf, type Specification } from '#protocols/kit/spec/specification.ts';
 import type { QuorumSystem } from '#protocols/kit/votes/quorum.ts';
-import { searchNaively } from '#test/support/naive-paxos.ts';
+import { searchNaively } from '#test/support/oracles/naive-paxos.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 function scope(

@@ -10,8 +10,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { gradeAnswer } from '#features/teaching/challenge/grade-answer.ts';
 import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
-import { gradeText, Player } from '#test/support/challenges.ts';
-import { brief, gradeLines, gradesOfSaved, homework, LATE_ACCEPT } from '#test/support/homework.ts';
+import { gradeText, Player } from '#test/support/teaching/challenges.ts';
+import { brief, gradeLines, gradesOfSaved, homework, LATE_ACCEPT } from '#test/support/teaching/homework.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const RED = ['n1 prepares 1 for red with n1, n2', 'n1 sends accept to n1'];

@@ -8,7 +8,7 @@ import { headerInEngine } from '#features/teaching/challenge/engines.ts';
 import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
 import { releasedDefaults } from '#features/teaching/challenge/released-defaults.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { gradeText, Player } from '#test/support/challenges.ts';
+import { gradeText, Player } from '#test/support/teaching/challenges.ts';
 
 const homework = (setup = '') =>
   readChallenge(

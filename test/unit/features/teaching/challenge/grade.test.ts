@@ -8,7 +8,7 @@ import { grade } from '#features/teaching/cli/grade/grade.ts';
 import { gradeCommand } from '#features/teaching/cli/grade/options.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
 import { Branches } from '#session/run/branches.ts';
-import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/teaching/challenges.ts';
 
 const HOMEWORK = `synod: 1
 title: Homework

@@ -5,7 +5,7 @@ import { revealFlaw } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { mutantsOf } from '#protocols/kits.ts';
 import { toScenario } from '#scenario/writing/to-scenario.ts';
-import { challengeNamed, gradeText, Player, plays } from '#test/support/challenges.ts';
+import { challengeNamed, gradeText, Player, plays } from '#test/support/teaching/challenges.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 describe.each(Object.keys(challenges))('%s', (name) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brief, gradeLines, homework } from '#test/support/homework.ts';
+import { brief, gradeLines, homework } from '#test/support/teaching/homework.ts';
 
 const LOG = { protocol: 'raft', nodes: 5, commands: [], trace: [], until: '1 ms' };
 const goal = ['"put x = 1" committed'];

@@ -9,7 +9,7 @@ import { CommandError } from '#cluster/commands/commands.ts';
 import { crashPoints } from '#cluster/events/events.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { parProofs } from '#protocols/challenges.ts';
-import { challengeNamed, Player } from '#test/support/challenges.ts';
+import { challengeNamed, Player } from '#test/support/teaching/challenges.ts';
 import { LONG } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

@@ -3,7 +3,7 @@ import { challenges } from '#protocols/challenges.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
 import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
-import { gradeText, Player } from '#test/support/challenges.ts';
+import { gradeText, Player } from '#test/support/teaching/challenges.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const HOMEWORK = `synod: 1

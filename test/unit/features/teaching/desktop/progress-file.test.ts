@@ -5,7 +5,7 @@ import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { ProgressFile } from '#features/teaching/desktop/progress-file.ts';
 import type { MainProblem } from '#session/contract/contract.ts';
 import { legacyProgress, mergeProgress, type ProgressEntry } from '#features/teaching/window/progress.ts';
-import { refuse, replace } from '#test/support/windows.ts';
+import { refuse, replace } from '#test/support/disks/windows.ts';
 import { APP_ORIGIN } from '#electron/main/security/asset.ts';
 
 let folder: string;

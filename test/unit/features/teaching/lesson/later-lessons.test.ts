@@ -4,7 +4,7 @@ import type { Command } from '#cluster/commands/commands.ts';
 import { lessonTexts } from '#protocols/lessons.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import type { RehearsedStep } from '#features/teaching/lesson/rehearsal.ts';
-import { POINTS_MAX, questionsOf, scoreBlindRules } from '#test/support/blind-rules.ts';
+import { POINTS_MAX, questionsOf, scoreBlindRules } from '#test/support/teaching/blind-rules.ts';
 import { Learner, stepsOf } from './learner.ts';
 
 /** A command, or seconds to let pass. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lessonTexts } from '#protocols/lessons.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { POINTS_MAX, questionsOf, scoreBlindRules, type Question } from '#test/support/blind-rules.ts';
+import { POINTS_MAX, questionsOf, scoreBlindRules, type Question } from '#test/support/teaching/blind-rules.ts';
 import { stepsOf } from './learner.ts';
 import { SLOW } from '#test/support/tiers.ts';
 

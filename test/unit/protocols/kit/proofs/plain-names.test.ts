@@ -8,7 +8,7 @@ import { isHarm } from '#protocols/kit/proofs/harm.ts';
 import { protocols } from '#protocols/kits.ts';
 import { checkNames, disasterOf } from '#protocols/proofs.ts';
 import { eventsOf } from '#test/support/events.ts';
-import { jargonIn } from '#test/support/jargon.ts';
+import { jargonIn } from '#test/support/view/jargon.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 
 it('violationText removes the check name from every violation of the broken stories', () => {

@@ -15,7 +15,7 @@ import {
   snapshotRecord,
 } from '#protocols/multipaxos/machine/records.ts';
 import type { Saved } from '#protocols/kit/protocol.ts';
-import { commandOf } from '#test/support/live-forms.ts';
+import { commandOf } from '#test/support/oracles/live-forms.ts';
 
 const [RED, BLUE] = [commandOf(0), commandOf(1)];
 const WINDOW = 2;

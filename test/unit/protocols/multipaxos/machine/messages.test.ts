@@ -6,7 +6,7 @@ import type { LogCommand } from '#protocols/log-service/command.ts';
 import { ITEMS_MAX, messageKinds } from '#protocols/multipaxos/machine/messages.ts';
 import type { MultiPaxosMessage } from '#protocols/multipaxos/machine/messages.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
-import { b } from '#test/support/multipaxos-server.ts';
+import { b } from '#test/support/protocols/multipaxos-server.ts';
 
 const operations: readonly Operation[] = [
   { type: 'begin' },

@@ -3,7 +3,17 @@ import type { Operation } from '#protocols/log-service/operation.ts';
 import { multipaxos } from '#protocols/multipaxos/machine/multipaxos.ts';
 import { QUEUE_MAX } from '#protocols/multipaxos/machine/queue.ts';
 import type { Json } from '#protocols/kit/protocol.ts';
-import { NO_OP, Server, accept, accepted, b, learned, promise, put, sent } from '#test/support/multipaxos-server.ts';
+import {
+  NO_OP,
+  Server,
+  accept,
+  accepted,
+  b,
+  learned,
+  promise,
+  put,
+  sent,
+} from '#test/support/protocols/multipaxos-server.ts';
 
 const begin: Operation = { type: 'begin' };
 const request = (session: number, operation: Operation = begin, hops = 0) =>

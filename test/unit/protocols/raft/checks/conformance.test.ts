@@ -7,7 +7,7 @@ import { raft } from '#protocols/raft/machine/raft.ts';
 import { diskRecord, entryRecord, snapshotRecord, termRecord } from '#protocols/raft/machine/records.ts';
 import { deletionRecord } from '#protocols/log-family/machine/records.ts';
 import { NO_OP, type LogCommand } from '#protocols/log-service/command.ts';
-import { commandOf } from '#test/support/live-forms.ts';
+import { commandOf } from '#test/support/oracles/live-forms.ts';
 
 const NODES = [1, 2, 3];
 const first = (node: number) => ({ node, diskId: 1 });

@@ -13,7 +13,7 @@ import {
   requestVote,
   sent,
   type Effects,
-} from '#test/support/raft-server.ts';
+} from '#test/support/protocols/raft-server.ts';
 
 const change = (add: number[], remove: number[]) => ({ type: 'change-members', add, remove });
 const join = (node: number, diskId = 1) => ({ type: 'join', node, diskId, hops: 0 }) as const;

@@ -11,7 +11,7 @@ import {
   requestVote,
   sent,
   type Effects,
-} from '#test/support/raft-server.ts';
+} from '#test/support/protocols/raft-server.ts';
 
 const get = { type: 'get', key: 'x' } as const;
 const answered = (effects: Effects): number => sent(effects, 'response').length;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { appended, BASIC, put, sent, Server, type Effects } from '#test/support/raft-server.ts';
+import { appended, BASIC, put, sent, Server, type Effects } from '#test/support/protocols/raft-server.ts';
 
 /** The entries of each message to n2, as `first-last`. */
 const ranges = (effects: Effects) =>

@@ -20,7 +20,7 @@ import {
   sent,
   vote,
   type Effects,
-} from '#test/support/raft-server.ts';
+} from '#test/support/protocols/raft-server.ts';
 
 /** Returns a leader with every part of its state populated. */
 function busy(): Server {

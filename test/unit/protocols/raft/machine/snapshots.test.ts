@@ -11,7 +11,7 @@ import {
   members,
   put,
   sent,
-} from '#test/support/raft-server.ts';
+} from '#test/support/protocols/raft-server.ts';
 
 /** Returns a snapshot of two term-1 entries, in which x is 1. */
 function snapshot(term = 1): InstallSnapshot {

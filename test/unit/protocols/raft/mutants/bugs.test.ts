@@ -1,7 +1,7 @@
 /** Replays bugs from real Raft implementations: each schedule must fail with its mutant and pass without it. */
 import { expect, test } from 'vitest';
 import { raftMutants } from '#protocols/raft/mutants/mutants.ts';
-import { HeldRun } from '#test/support/raft-held-run.ts';
+import { HeldRun } from '#test/support/protocols/raft-held-run.ts';
 import type { RaftBug } from './bugs.ts';
 import { electionBugs } from './bugs-elections.ts';
 import { logBugs } from './bugs-log.ts';

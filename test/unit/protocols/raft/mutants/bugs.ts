@@ -1,5 +1,5 @@
 /** A bug from a real Raft implementation, with a schedule that exposes it. */
-import type { HeldRun } from '#test/support/raft-held-run.ts';
+import type { HeldRun } from '#test/support/protocols/raft-held-run.ts';
 
 export interface RaftBug {
   /** The bug reports, as `owner/repository#number`. */

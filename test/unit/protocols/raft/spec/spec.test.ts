@@ -5,7 +5,7 @@ import { quorumsOf } from '#protocols/kit/spec/quorums.ts';
 import type { RaftScope } from '#protocols/raft/spec/layout.ts';
 import { raftSpecMutants } from '#protocols/raft/spec/mutants.ts';
 import { raftSpec } from '#protocols/raft/spec/raft.ts';
-import { electionsSpec } from '#test/support/elections-spec.ts';
+import { electionsSpec } from '#test/support/oracles/elections-spec.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 function scope(servers: number, values: number, terms: number, entries: number): RaftScope {

@@ -1,7 +1,7 @@
 /** Tests ZAB membership changes. The cluster from support/zab-cluster.ts checks every step. */
 import { describe, expect, it } from 'vitest';
 import type { ChangeAnswer } from '#protocols/log-service/members/messages.ts';
-import { Cluster } from '#test/support/zab-cluster.ts';
+import { Cluster } from '#test/support/protocols/zab-cluster.ts';
 
 const change = (add: number[], remove: number[]) => ({ type: 'change-members', add, remove });
 const memberStatuses = (cluster: Cluster, ...nodes: number[]): string[] =>

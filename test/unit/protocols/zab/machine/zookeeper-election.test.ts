@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Cluster } from '#test/support/zab-cluster.ts';
+import { Cluster } from '#test/support/protocols/zab-cluster.ts';
 
 /** n3 led and has crashed. n1 has elected n2, which has not heard n1's votes yet. */
 function halfElected(election = 'zookeeper'): Cluster {

@@ -3,7 +3,7 @@
  * issues.apache.org/jira/browse/ZOOKEEPER-n.
  */
 import { describe, expect, it } from 'vitest';
-import { Cluster } from '#test/support/zab-cluster.ts';
+import { Cluster } from '#test/support/protocols/zab-cluster.ts';
 
 interface ZabBug {
   readonly source: string;

@@ -6,7 +6,7 @@ import { exportRun } from '#entry/cli/export/export.ts';
 import { exportCommand } from '#entry/cli/export/options.ts';
 import { whyCommand } from '#features/search/cli/why/options.ts';
 import { why } from '#features/search/cli/why/why.ts';
-import { DEAD_BALLOT, QUESTION, WITH_QUESTION } from '#test/support/dead-ballot.ts';
+import { DEAD_BALLOT, QUESTION, WITH_QUESTION } from '#test/support/protocols/dead-ballot.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-steps-'));
 const ENDLESS = 'synod: 1\ntitle: Timed\nprotocol: paxos\nnodes: 3\nclient: {}\n';

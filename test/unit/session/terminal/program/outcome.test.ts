@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { programVerdict } from '#cluster/checks/linearizability/answered.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { ProgramJudge } from '#session/terminal/program/outcome.ts';
-import { programRun, proxyTo, type MemoryProgram } from '#test/support/memory-programs.ts';
+import { programRun, proxyTo, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
 import { NOT_LINEARIZABLE, RunJudge } from '#scenario/judge/run-judge.ts';
 import { readExpectation } from '#scenario/expectations/expectations.ts';

@@ -2,7 +2,7 @@ import { marked } from 'marked';
 import stringWidth from 'string-width';
 import { expect, it } from 'vitest';
 import { printedParts } from '#session/terminal/run/printed-parts.ts';
-import { exported } from '#test/support/exported.ts';
+import { exported } from '#test/support/view/exported.ts';
 import { reported, reportedJson } from '#test/support/reported.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
 

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { openZip, ZipBudget } from '#features/teaching/cli/grade/zip.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
 import { inProcess } from '#test/released/in-process.ts';
-import { Player } from '#test/support/challenges.ts';
+import { Player } from '#test/support/teaching/challenges.ts';
 
 type Files = Record<string, string | Uint8Array>;
 

@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { practiceCommand } from '#features/teaching/cli/practice/options.ts';
 import { practice } from '#features/teaching/cli/practice/practice.ts';
 import { escaped } from '#view/picture/svg.ts';
-import { writtenQuestions, type WrittenQuestion } from '#test/support/practice.ts';
+import { writtenQuestions, type WrittenQuestion } from '#test/support/teaching/practice.ts';
 import { stepsOf } from '../../lesson/learner.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
