@@ -126,14 +126,14 @@ async function cutOffN5(person: Person): Promise<void> {
 test('picture: the first experiment, with n5 cut off', async ({ person }) => {
   await cutOffN5(person);
   await expect(person.page.getByText('Lost at the cut').last()).toBeVisible();
-  await take(person, 'experiment');
+  await take(person, 'tutorial/experiment');
 });
 
 test('picture: the first experiment, healed', async ({ person }) => {
   await cutOffN5(person);
   await click(person, /^Heal/);
   await person.app.advance(10);
-  await take(person, 'healed');
+  await take(person, 'tutorial/healed');
 });
 
 async function proposeKiwi(person: Person): Promise<void> {
@@ -147,7 +147,7 @@ async function proposeKiwi(person: Person): Promise<void> {
 
 test('picture: a whole cluster', async ({ person }) => {
   await proposeKiwi(person);
-  await take(person, 'whole');
+  await take(person, 'tutorial/whole');
 });
 
 test('picture: two nodes on their own island', async ({ person }) => {
@@ -209,7 +209,7 @@ test('picture: a past moment', async ({ person }) => {
   await app.advance(30);
   await page.getByRole('slider', { name: 'Moment of the run' }).click();
   await expect(page.getByRole('button', { name: 'Go live' })).toBeVisible();
-  await take(person, 'past');
+  await take(person, 'tutorial/past');
 });
 
 test('picture: a crashed node', async ({ person }) => {
@@ -221,7 +221,7 @@ test('picture: a crashed node', async ({ person }) => {
   await app.node(4).locator('.disc').click();
   await person.showMemory();
   await expect(page.getByRole('columnheader', { name: 'Memory' })).toBeVisible();
-  await take(person, 'inspector');
+  await take(person, 'tutorial/inspector');
 });
 
 test('picture: the log of a node in a duel', async ({ person }) => {
@@ -242,7 +242,7 @@ test('picture: a drag', async ({ person }) => {
   await person.waitForStillStage();
   await person.app.drag(5, WATER, async () => {
     await expect(person.preview).toContainText('4 links');
-    await shoot(person, 'dragging');
+    await shoot(person, 'tutorial/dragging');
   });
 });
 
@@ -254,7 +254,7 @@ test('picture: a value on each side of the partition', async ({ person }) => {
   await person.app.advance(1);
   await person.propose(1, 'red');
   await person.app.advance(5);
-  await take(person, 'rivals');
+  await take(person, 'tutorial/rivals');
 });
 
 test('picture: duelling proposers', async ({ person }) => {
@@ -302,7 +302,7 @@ test('picture: a violation and the checks', async ({ person }) => {
   await person.app.request('playback:set', { playing: true, speed: 16 });
   await person.page.getByRole('button', { name: 'Open Checks' }).click();
   await expect(person.panel('checks')).toBeVisible();
-  await take(person, 'checks');
+  await take(person, 'tutorial/checks');
 });
 
 test('picture: the client history', async ({ person }) => {
@@ -334,7 +334,7 @@ test('picture: an entry that a deposed leader cannot commit', async ({ person })
   await person.dragOffIsland(await leaderOf(person));
   await click(person, 'Send it a write');
   await person.app.advance(15);
-  await take(person, 'raft');
+  await take(person, 'tutorial/raft');
 });
 
 test('picture: the leader of the example Raft program is dragged away', async ({ person, folder }) => {

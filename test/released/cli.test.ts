@@ -3,14 +3,14 @@
  * The CLI keeps the flags, exit codes and `--json` field types of the release (cli.txt). Fields and flags may be added,
  * but never removed.
  */
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '#build/setup/paths.mjs';
 import { changedFields, fieldsOf, readFields, type Fields } from './fields.ts';
 import { inProcess } from './in-process.ts';
-import { filesEnding, FILES, interruptedSynod, jsonLines, LIBRARY, synod } from './released.ts';
+import { filesEnding, FILES, HISTORIES, interruptedSynod, jsonLines, LIBRARY, synod } from './released.ts';
 import { POSIX } from '../support/system.ts';
 
 const released = readFileSync(join(root, 'test', 'released', 'cli.txt'), 'utf8');
@@ -28,7 +28,7 @@ beforeAll(() => {
   mkdirSync(join(folder, 'library'));
   for (const name of filesEnding('.yaml', LIBRARY))
     copyFileSync(join(LIBRARY, `${name}.yaml`), join(folder, 'library', `${name}.yaml`));
-  for (const name of filesEnding('.json')) copyFileSync(join(FILES, `${name}.json`), join(folder, `${name}.json`));
+  cpSync(HISTORIES, folder, { recursive: true });
   for (const name of filesEnding('.synod')) copyFileSync(join(FILES, `${name}.synod`), join(folder, `${name}.synod`));
   const run = readFileSync(join(FILES, 'paxos-every-command.synod'), 'utf8');
   copyFileSync(join(FILES, 'paxos-seven-nodes.synod'), join(folder, 'paxos-bridge.synod'));

@@ -49,8 +49,8 @@ export const CORRECTED_SERVICE: Readonly<Record<string, object>> = {
   },
   'engine-9/paxos-slide': { answered: 2, latency: { samples: 2, median: 0, p99: null, max: 0 } },
   'engine-9/solution': { unfinished: 2 },
-  'engine-9/trace-erased-disk': { unfinished: 2 },
-  'engine-9/trace-votes-do-not-add-up': { unfinished: 2 },
+  'traces/trace-erased-disk': { unfinished: 2 },
+  'traces/trace-votes-do-not-add-up': { unfinished: 2 },
   'engine-9/zab-log-steps': { latency: { samples: 2, median: 0, p99: null, max: 3000000, bounds: ['max'] } },
   'engine-9/died': { latency: { samples: 0, median: 15302731, p99: null, max: 17152799, bounds: ['median', 'max'] } },
 };

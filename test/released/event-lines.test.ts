@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { slowUnless } from '../support/tiers.ts';
 import { inProcess } from './in-process.ts';
-import { ENGINE_4, ENGINE_9 } from './released.ts';
+import { ENGINE_4, ENGINE_9, TRACES_9 } from './released.ts';
 
 /** The start of the SHA-256 of the event lines that 1.2.0 printed. */
 const PRINTED = [
@@ -13,7 +13,7 @@ const PRINTED = [
   [ENGINE_4, 'erased-ghost-entry', '73a4d6851617f145'],
   [ENGINE_4, 'deaf-leader', 'db0050d41baa0890'],
   [ENGINE_9, 'multipaxos-log-steps', '1c5ef0f6493a732e'],
-  [ENGINE_9, 'trace-erased-disk', '0cb8d11eb9402bf9'],
+  [TRACES_9, 'trace-erased-disk', '0cb8d11eb9402bf9'],
 ];
 
 for (const [at, [folder, name, hash]] of PRINTED.entries())

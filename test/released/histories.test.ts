@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { filesEnding, FILES, jsonLines, readJson, synod } from './released.ts';
+import { filesEnding, HISTORIES, jsonLines, readJson, synod } from './released.ts';
 import { slowUnless } from '../support/tiers.ts';
 
 interface SavedHistoryVerdict {
@@ -10,7 +10,7 @@ interface SavedHistoryVerdict {
   readonly violation: { readonly property: string } | null;
 }
 
-const histories = filesEnding('.check.json');
+const histories = filesEnding('.check.json', HISTORIES);
 
 it('at least four released histories are tested', () => {
   expect(histories.length).toBeGreaterThanOrEqual(4);
@@ -18,8 +18,8 @@ it('at least four released histories are tested', () => {
 
 for (const name of histories)
   it(`the released history ${name} keeps its verdict`, slowUnless(name === 'history-stale-read'), async () => {
-    const saved = readJson<SavedHistoryVerdict>(join(FILES, `${name}.check.json`));
-    const { code, output } = await synod(['check', `${name}.json`, '--json']);
+    const saved = readJson<SavedHistoryVerdict>(join(HISTORIES, `${name}.check.json`));
+    const { code, output } = await synod(['check', `${name}.json`, '--json'], { cwd: HISTORIES });
     const { verdict, model, operations, violation } = jsonLines(output)[0] as unknown as SavedHistoryVerdict;
     expect({ verdict, model, operations, property: violation?.property }).toEqual({
       verdict: saved.verdict,

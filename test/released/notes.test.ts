@@ -13,7 +13,7 @@ it.each(
     (folder, at) => [at + 3, folder] as const,
   ),
 )('the notes and redirects of engine %i are all read', SLOW, (_, folder) => {
-  const codes = readdirSync(folder)
+  const codes = readdirSync(folder, { recursive: folder === ENGINE_9 })
     .filter((name) => name.endsWith('.synod'))
     .flatMap((name) => {
       const text = readFileSync(join(folder, name), 'utf8');

@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { root } from '#build/setup/paths.mjs';
 
 export const FILES = join(root, 'test', 'released', 'files');
+export const HISTORIES = join(FILES, 'histories');
 export const ENGINE_4 = join(root, 'test', 'released', 'engine-4');
 export const ENGINE_5 = join(root, 'test', 'released', 'engine-5');
 export const ENGINE_6 = join(root, 'test', 'released', 'engine-6');
 export const ENGINE_7 = join(root, 'test', 'released', 'engine-7');
 export const ENGINE_8 = join(root, 'test', 'released', 'engine-8');
 export const ENGINE_9 = join(root, 'test', 'released', 'engine-9');
+export const TRACES_9 = join(ENGINE_9, 'traces');
 export const ENGINE_10 = join(root, 'test', 'released', 'engine-10');
 /** What the packaged 1.3.0 saved. */
 export const RELEASE_10 = join(ENGINE_10, 'release');

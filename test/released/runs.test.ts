@@ -19,6 +19,7 @@ import {
   jsonLines,
   readJson,
   RELEASE_10,
+  TRACES_9,
   synod,
   withoutWording,
   type CliResult,
@@ -38,7 +39,7 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const SINCE_9 = [ENGINE_9, ENGINE_10, RELEASE_10];
+const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10];
 const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ...SINCE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => SINCE_9.includes(folder) || !/-restored$|^comparison-|^solution$/.test(name))

@@ -1,5 +1,6 @@
 /** Schedules that exposed a fault in a protocol or a false alarm in a check, or that guard against a known bug. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { executing } from '#features/fuzz/execute.ts';
 import { sampleFuzzRun } from '#features/fuzz/fuzz-run.ts';
@@ -9,10 +10,12 @@ import { outcome, played, runOf } from '../../support/scenarios.ts';
 import released from './cases-engine-4.json';
 import { SLOW, slowUnless } from '../../support/tiers.ts';
 
-const folder = new URL('cases/', import.meta.url);
-const caseRun = (name: string) => runOf(readFileSync(new URL(name, folder), 'utf8'), name);
+const folder = join(import.meta.dirname, 'cases');
+const paths = readdirSync(folder, { recursive: true }).filter((path) => path.endsWith('.yaml'));
+const cases = new Map(paths.map((path) => [basename(path), join(folder, path)]));
+const caseRun = (name: string) => runOf(readFileSync(cases.get(name), 'utf8'), name);
 
-for (const name of readdirSync(folder))
+for (const name of cases.keys())
   it(`${name} meets its expectations without a violation`, slowUnless(name !== 'join-under-load-raft.yaml'), () => {
     const run = caseRun(name);
     const cluster = played(run);
