@@ -179,7 +179,7 @@ describe('database panel', () => {
       submit();
       submit();
       await play(on, 20 * SECOND);
-      expect(latest()).toContain('c2 reaches only n4 and n5: no quorum');
+      expect(latest()).toContain('n4 reaches 2 of 5 members, and needs 3. The client keeps retrying.');
       expect(latest()).toMatch(/attempt [2-9]/);
       expect(operationsOf(on.run.world!).filter(({ result }) => result === null)).toHaveLength(2);
       await on.run.command({ type: 'partition', groups: [[1, 2, 3, 4, 5, 16, 17]] });

@@ -101,9 +101,11 @@ export class Player {
   }
 }
 
-export function gradeText(challenge: ChallengeHeader | ChallengeSetup, text: string): Grade {
+export function gradeText(challenge: ChallengeHeader | ChallengeSetup, text: string, moment?): Grade {
   const { tree, marks } = parseRunFile(text, 'attempt.synod');
-  return finish(new Grader('header' in challenge ? challenge : { header: challenge, stated: {} }).grade(tree, marks));
+  return finish(
+    new Grader('header' in challenge ? challenge : { header: challenge, stated: {} }, moment).grade(tree, marks),
+  );
 }
 
 type Play = (player: Player) => Player;

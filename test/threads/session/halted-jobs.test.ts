@@ -105,7 +105,9 @@ const puppet = (piece: string, { options }: ReturnType<typeof setUp>) =>
 test('cancelling a paused job ends it, and withdraws the notice', async () => {
   const job = setUp();
   const isComplete = puppet('dies', job);
-  await eventually(() => expect(job.problems.at(-1)).toEqual({ ...PAUSED, detail: expect.stringContaining('code 3') }));
+  await eventually(() =>
+    expect(job.problems.at(-1)).toMatchObject({ ...PAUSED, detail: expect.stringContaining('code 3') }),
+  );
   job.controller.abort();
   expect([await isComplete, job.problems.at(-1)!.resolved]).toEqual([false, true]);
 });

@@ -9,6 +9,7 @@ import type { InlineCluster } from '#cluster/inline/inline.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { readChallenge } from '#features/teaching/challenge/library.ts';
 import type { ChallengeHeader } from '#features/teaching/challenge/setup.ts';
+import { verdictMomentText } from '#util/format.ts';
 import { createRandom, nextInteger, nextItem, type Random } from '#util/random.ts';
 import { InlineBridge, useBridges } from '#test/component/support/harness.ts';
 import { breadth } from '#test/support/breadth.ts';
@@ -61,7 +62,8 @@ async function attempt(name: string, seed: number, seen: Set<string>): Promise<v
   async function compare(): Promise<void> {
     bridge.flushTimeline();
     const status = (await handlers['challenge:status']({ run: bridge.run }))!;
-    const grade = gradeText(setup, await service.document.serialize());
+    // The card writes moments as the window's clock does.
+    const grade = gradeText(setup, await service.document.serialize(), verdictMomentText);
     const where = `${name}, seed ${seed}, at ${bridge.cluster.now} µs`;
     expect(status.grade, where).toEqual(grade);
     const { outcome, moves, reason } = status;

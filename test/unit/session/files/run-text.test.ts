@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { UsageError } from '#session/terminal/options/values.ts';
 import { assertFileKind } from '#session/terminal/files/file-kind.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
@@ -50,7 +49,7 @@ describe('a file for another command', () => {
 
   test('a file for another command is rejected, naming the right command', () => {
     expect(() => assertFileKind(['scenario'], 'a', run)).toThrow(
-      new UsageError('a is a saved run; to replay it: synod replay a'),
+      expect.objectContaining({ name: 'UsageError', message: 'a is a saved run; to replay it: synod replay a' }),
     );
     expect(() => assertFileKind(['run', 'history'], 'a', yaml)).toThrow(
       'a is a scenario; to run it: synod run a --out my.synod, then',

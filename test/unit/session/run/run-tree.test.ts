@@ -351,7 +351,7 @@ describe('the autosave', () => {
     world.problems[0]!(problem);
     await command;
     await service.command(crash(2));
-    expect(messages('problem')).toEqual([problem]);
+    expect(messages('problem')).toEqual([{ ...problem, topic: 'autosave' }]);
   });
 
   test('every tree change is journaled, and no branch ends before its commands', async () => {

@@ -54,8 +54,8 @@ test('aborts are no decisions or answers, and end no outage', () => {
     service: { answered: 0, unfinished: 0, latency: null, outage: { from: S, us: 39 * S, open: true } },
   });
   expect(serviceFacts(measured.service, measured.aborts).slice(0, 2)).toEqual([
-    { label: 'Operations', text: '0 answered, 0 waiting, 3 failed' },
-    { label: 'Aborts', text: '3 transactions' },
+    { kind: 'operations', label: 'Operations', text: '0 answered, 0 waiting, 3 failed' },
+    { kind: 'aborts', label: 'Aborts', text: '3 transactions' },
   ]);
   expect(tableCell(columnNamed('outage'), measured, 0).text).toBe('over 39 s');
   for (const chart of [seriesOf({}, measures.service.records(), 40 * S), leaderTimelineOf(measures.world, [], 30 * S)])
