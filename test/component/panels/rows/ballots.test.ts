@@ -78,8 +78,8 @@ it('a protocol without phase 1 has no column for it, for the eye or the keyboard
   expect(one('[data-attempt="1:1.1"]').textContent).toMatch(/^1\.1 n1 proposes blue: chosenaccept$/);
   one('[role="grid"]').dispatchEvent(new FocusEvent('focus'));
   expect([await press('ArrowLeft'), await press('ArrowLeft')]).toEqual([
-    expect.stringMatching(/^Phase 2: .* n3 proposes "red"/),
-    expect.stringMatching(/^Phase 2: n2 accepted "blue"/),
+    expect.stringMatching(/^n2 accepted "red" .* n3 proposes "red"/),
+    expect.stringMatching(/^n2 accepted "blue"/),
   ]);
 });
 

@@ -143,11 +143,11 @@ export interface CellSubject {
   readonly voter: NodeId;
 }
 
-export function cellSentence({ face, shown }: Wording, { facts, phase, voter }: CellSubject): string {
+export function cellSentence({ face, shown, lacksPhase1 }: Wording, { facts, phase, voter }: CellSubject): string {
   const cell = facts.cells[phase - 1]![voter];
   const [who, proposer] = [nameOf(voter), nameOf(facts.rank.node)];
   const request = `${face.phases!.requests[phase - 1]} ${face.rank(facts.rank).text}`;
-  const start = `${face.words.phases[phase - 1]}: `;
+  const start = lacksPhase1 ? '' : `${face.words.phases[phase - 1]}: `;
   const tooLate = `reached ${proposer} after it had given up this ${face.words.rank}`;
   switch (cell?.state) {
     case undefined:
