@@ -3,15 +3,15 @@
 import { computed, ref, watchEffect } from 'vue';
 import NodeText from '../components/NodeText.vue';
 import { say } from '#protocols/kit/face/claim.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { foundWith, tellViolations } from '#cluster/world/violations.ts';
 import { breachText, isHarm } from '#view/model/headline/disaster.ts';
-import { headlineOf } from '#view/model/headline/headline.ts';
+import { headlineOf, HOW_TO_PROPOSE } from '#view/model/headline/headline.ts';
 import { withRecovery } from '#view/model/headline/recovery.ts';
 import { detailOf, HEADLINE_MAX } from '#view/model/headline/situation.ts';
 import { questionHeadline } from '#view/model/withheld.ts';
 import { termInk, valueInk } from '#view/picture/inks.ts';
-import { forPointer } from '../lib/pointer.ts';
+import { isTouch } from '../lib/pointer.ts';
 import { useCauses } from '../stores/causes.ts';
 import { useChecks } from '../stores/checks.ts';
 import { useTimeline } from '../stores/time/timeline.ts';
@@ -131,8 +131,7 @@ function detailSentences(): readonly string[] {
     headlineOf(run.world, props.slotNumber, selection.slot !== null, isScripted, false, rivals, causes.shown),
     situation.value,
   );
-  // Before the first slot, the line is an instruction. Later ones may quote the user's values.
-  return props.slotNumber === 0 ? sentences.map(forPointer) : sentences;
+  return sentences.map((one) => (isTouch.value && one === HOW_TO_PROPOSE.mouse ? HOW_TO_PROPOSE.touch : one));
 }
 
 /** The length of the lines that the headline leaves, px. */

@@ -9,7 +9,7 @@ import { useRun } from '../stores/run.ts';
 import { proposalSentence, rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
 import type { NodePlace } from '#view/stage/layout/layout.ts';
 import { directionTexts } from '#view/model/network/links.ts';
-import { arrivalText, packetText, packetTitle } from './packets/packet-text.ts';
+import { arrivalText, packetText, packetTitle, rankText } from './packets/packet-text.ts';
 import type { LinkTip, PacketTip } from './scene.ts';
 import type { ElementSize } from '../lib/use-size.ts';
 import { useShownLesson } from '../stores/shown-lesson.ts';
@@ -51,7 +51,8 @@ const packetLines = computed(() => {
   if (packet === undefined) return null;
   return {
     title: packetTitle(run.protocol, packet),
-    text: speaksPlainly(lesson.hidden) ? '' : shortened(run.face.inFull(packetText(run.protocol, packet)), LETTERS_MAX),
+    text: speaksPlainly(lesson.hidden) ? '' : shortened(packetText(run.protocol, packet), LETTERS_MAX),
+    rank: speaksPlainly(lesson.hidden) ? '' : rankText(run.protocol, run.face, packet),
     held: packet.held,
   };
 });
@@ -101,7 +102,7 @@ function serverLines(card: NodeCard): string[] {
     card.proposalText,
     card.otherSlot && `busy with ${card.otherSlot}`,
     card.lag,
-    ...rowTexts(card).map(run.face.inFull),
+    ...rowTexts(card, true),
     card.chosen === '' ? '' : `${card.mistaken ? 'wrongly believes' : 'knows'} that “${value}” is ${fate}`,
     ...troubles(card),
   ];
@@ -148,6 +149,7 @@ const position = computed(() => {
     <template v-if="packetLines !== null">
       <b class="semibold">{{ packetLines.title }}</b>
       <p>{{ packetLines.text }}</p>
+      <p v-if="packetLines.rank">{{ packetLines.rank }}</p>
       <p class="faint">
         {{ packetLines.held ? 'held until you deliver it' : arrivalText(packet!.packet, packet!.left) }}
         {{ lesson.hides('tools') ? '' : '· click for more' }}

@@ -6,8 +6,8 @@ export interface FailureText {
   readonly remedy: string;
   /** The whole message for a caller of the library, if `remedy` names a flag. */
   readonly forLibrary?: string;
-  /** Whether a folder on another disk would help. */
-  readonly isDisk?: boolean;
+  /** The file or folder that failed, if one on another disk would help. */
+  readonly path?: string;
   /** Whether a process was killed for lack of memory. A program that leaks would be killed at every attempt. */
   readonly isMemoryKill?: boolean;
 }

@@ -1,5 +1,5 @@
 import type { ViolationWorld } from '#cluster/world/world.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { capital } from '#util/format.ts';
 import { slotWord } from '#view/model/words.ts';
 import { countText } from '#view/model/moment-text.ts';

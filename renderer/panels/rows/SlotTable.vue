@@ -2,7 +2,7 @@
 /** What each server has promised and holds in one slot, unabridged. Servers that agree share a row. */
 import { computed } from 'vue';
 import type { ChosenWorld } from '#cluster/world/world.ts';
-import type { LabelledValue } from '#protocols/kit/face/face.ts';
+import type { SlotCell } from '#protocols/kit/face/face.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import NodeDot from '../../components/NodeDot.vue';
 import RankTag from '../../components/RankTag.vue';
@@ -27,7 +27,7 @@ const own = computed(() =>
 interface SlotTableRow {
   readonly servers: { readonly node: NodeId; readonly up: boolean }[];
   /** The row's cells, one per column. A string explains why a cell is empty. */
-  readonly cells: readonly (Pick<LabelledValue, 'rank' | 'text'> | string)[];
+  readonly cells: readonly (SlotCell | string)[];
 }
 
 const rows = stableList(() => {
@@ -46,11 +46,11 @@ const rows = stableList(() => {
  * Whether the cell holds the chosen value. Log entries are also compared by term, because two leaders can append the
  * same value.
  */
-function isChosen({ rank, text }: Pick<LabelledValue, 'rank' | 'text'>): boolean {
+function isChosen({ rank, text, value = text }: SlotCell): boolean {
   if (chosen === null || !isDecided(chosen)) return false;
   return own.value === null
     ? text === chosen.value
-    : rank?.order === own.value.order && readable(run.face, text).endsWith(readable(run.face, chosen.value));
+    : rank?.order === own.value.order && readable(run.face, value) === readable(run.face, chosen.value);
 }
 
 /** The highest rank in each column, which a later attempt must exceed. */

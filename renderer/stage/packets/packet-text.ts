@@ -25,6 +25,13 @@ export function packetText(protocol: AnyProtocol, { kind, body }: PacketWorld): 
   return protocol.describe(protocol.decode(kind, new Reader(body)));
 }
 
+/** Says what the ballot of a packet stands for; empty if it belongs to no phase. */
+export function rankText(protocol: AnyProtocol, face: Face, { kind, body }: PacketWorld): string {
+  const phase = face.phases?.read(protocol.decode(kind, new Reader(body)) as never);
+  const { text, parts } = phase ? face.rank(phase.rank) : {};
+  return parts === undefined ? '' : `${text} is ${parts}`;
+}
+
 const TYPE_MAX = 22;
 
 export interface PacketLabels {

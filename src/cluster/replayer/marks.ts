@@ -6,7 +6,7 @@ import type { ChosenWorld, World } from '../world/world.ts';
 import { pluralOf } from '#util/plural.ts';
 import { nameOf, type AnyProtocol, type NodeId, type ValueSort } from '#protocols/kit/protocol.ts';
 import { inRank, readable, slotWord } from '#protocols/kit/face/face.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { bridgesOf, topologyAfter } from '../network/bridges.ts';
 import { connected } from '../network/topology.ts';

@@ -32,7 +32,10 @@ export class RunFileError extends Refusal {
 
 export class DivergedError extends Refusal {}
 
-/** Matches a message that is a full sentence rather than a continuation of the field's name. */
+/**
+ * Matches a message that is a full sentence rather than a continuation of the field's name. It decides only a colon, and
+ * must stay as it is: released JSON has the resulting text, in warnings and in the reasons of grades.
+ */
 const SENTENCE = /^(?:(?:there|no|[nc]\d+|an?|the|after|only|[A-Z]\w*) |")/;
 
 export function runFileError(name: string, line: number | null, message: string): RunFileError {

@@ -5,7 +5,7 @@
 import { slotWord, type Breach } from '#protocols/kit/face/face.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { clientHarms } from '#protocols/kit/proofs/harm.ts';
-import { violationText, violatorIn } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText, violatorIn } from '#protocols/violation-text.ts';
 import { nameOf, type AnyProtocol } from '#protocols/kit/protocol.ts';
 import { faceOf } from '#protocols/kits.ts';
 import { capital } from '#util/format.ts';

@@ -4,22 +4,34 @@
  */
 import { usesReleasedWording } from '#util/released-wording.ts';
 import { namedText } from './named-text.ts';
+import { released, reworded } from './sentences/table.ts';
+import { clause, count, oneOf, stored } from './sentences/template.ts';
 
-export type Rewordings = readonly (readonly [pattern: RegExp, words: string])[];
+const [BEFORE, AFTER] = [clause('before'), clause('after')];
+
+/** The phrases about sessions and disks, with the text around them. */
+const phrases = {
+  superseded: released(
+    stored`${BEFORE}operation ${count('sequence')} of this session was over before operation ${count('later')}${AFTER}`,
+    { words: ({ before, after }) => `${before}the client has already made a later request${after}` },
+  ),
+  'new-disk': released(
+    stored`${BEFORE}a disk ${oneOf('of', 'of incarnation', 'from start')} ${count('id')}${oneOf('member', ', a member’s', ', of a member', '')}${AFTER}`,
+    { words: ({ before, after }) => `${before}the record of its new disk${after}` },
+  ),
+};
 
 const QUOTED = /("(?:[^"\\]|\\.)*")/;
 const REQUEST = String.raw`\b(c\d+)\.\d+#\d+`;
 const OPERATION = String.raw` (?=(?:begin|write|commit|abort|get|put|cas)\b)`;
 const QUOTED_COMMAND = RegExp(`^"${REQUEST}${OPERATION}`);
 
-const BOOKKEEPING: Rewordings = [
+/** The notation of requests and members, which is no English. */
+const BOOKKEEPING = [
   [RegExp(`${REQUEST}${OPERATION}`, 'g'), '$1’s '],
-  [RegExp(`${REQUEST}(?= was given| already had| had been given)`, 'g'), '$1'],
   [RegExp(REQUEST, 'g'), 'a request of $1'],
   [/\b(n\d+)@\d+/g, '$1 (new disk)'],
-  [/\boperation \d+ of this session was over before operation \d+/, 'the client has already made a later request'],
-  [/\ba disk (?:of incarnation|from start) \d+(?:, a member’s|, of a member)?/, 'the record of its new disk'],
-];
+] as const;
 
 function plainValue(quoted: string): string {
   return quoted.startsWith('"members ')
@@ -27,15 +39,14 @@ function plainValue(quoted: string): string {
     : quoted.replace(QUOTED_COMMAND, '"$1: ');
 }
 
-/**
- * Like `namedText`, but also without bookkeeping. The user's values, which are quoted, stay as they are.
- * @param more further rewordings of the text between the quotations
- */
-export function plainText(text: string, more: Rewordings = []): string {
+/** Like `namedText`, but also without bookkeeping. The user's values, which are quoted, stay as they are. */
+export function plainText(text: string): string {
   if (usesReleasedWording()) return namedText(text);
-  const reworded = (part: string): string =>
-    [...more, ...BOOKKEEPING].reduce((own, [pattern, words]) => own.replace(pattern, words), part);
-  const parts = text.split(QUOTED).map((part, at) => (at % 2 === 0 ? reworded(part) : part));
+  const plainPart = (part: string): string =>
+    BOOKKEEPING.reduce((own, [pattern, words]) => own.replace(pattern, words), part);
+  const parts = reworded(phrases, text)
+    .split(QUOTED)
+    .map((part, at) => (at % 2 === 0 ? plainPart(part) : part));
   const firstOf = new Map<string, string>();
   const distinct = (quoted: string): string => {
     const plain = plainValue(quoted);

@@ -154,6 +154,8 @@ export interface NodeView {
   readonly replica?: ReplicaView;
   /** For a user's program: the checks that have had something to check. */
   readonly checked?: readonly string[];
+  /** For a user's program that has not yet answered its first message. */
+  readonly isStarting?: true;
   /** Present only for clients. */
   readonly client?: ClientView;
 }

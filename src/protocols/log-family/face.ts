@@ -2,6 +2,7 @@ import { say } from '../kit/face/claim.ts';
 import type {
   SlotAttempt,
   FaceCluster,
+  SlotCell,
   SlotColumn,
   Face,
   LabelledValue,
@@ -49,10 +50,7 @@ export function ownerBy<Kind extends string>(requests: readonly Kind[], replies:
  * or compacted.
  * @param applied the protocol's word for an applied entry
  */
-export function entryCells(
-  cellOf: (slot?: SlotView) => Pick<LabelledValue, 'rank' | 'text'>,
-  applied: string,
-): SlotColumn['cell'] {
+export function entryCells(cellOf: (slot?: SlotView) => SlotCell, applied: string): SlotColumn['cell'] {
   return ({ view }, slot) => {
     const found = view?.slots.find((one) => one.slot === slot);
     if (found !== undefined || view?.replica === undefined || slot > view.replica.applied) return cellOf(found);
@@ -115,8 +113,7 @@ export function majorityIsland(
   };
 }
 
-export const logFaceDefaults: Pick<Face, 'inFull' | 'isBegun' | 'stuck'> = {
-  inFull: (text) => text,
+export const logFaceDefaults: Pick<Face, 'isBegun' | 'stuck'> = {
   isBegun: () => true,
   stuck: 'no island can commit',
 };

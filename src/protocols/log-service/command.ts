@@ -57,15 +57,17 @@ export function operationIn(value: string): { session: string; sequence: number;
   return match && { session: match[1]!, sequence: Number(match[2]), text: value.slice(match[0].length) };
 }
 
-/** Formats a command's text without its session and sequence numbers, or the IDs of members' disks: `c1: put x = 3`. */
-export function commandOfClient(value: string): string {
-  if (sortOf(value) === 'members') return namedMembers(value).replaceAll(/@\d+/g, ' (new disk)');
-  return value.replace(/^(c\d+)\.\d+#\d+ /, '$1: ');
+/** Formats a command without its session and sequence numbers, or the IDs of members' disks: `c1: put x = 3`. */
+export function plainCommand(command: LogCommand): string {
+  if (command.type === 'no-op') return textOf(command);
+  if (command.type === 'operation') return `${nameOf(command.client)}: ${textOfOperation(command.operation)}`;
+  const groups = command.old === undefined ? [command.members] : [command.members, command.old];
+  return `members ${groups.map((group) => group.map(plainMember).join(' ')).join(' and ')}`;
 }
 
 /** Like `textOf`, for a person to read. */
 export function describeCommand(command: LogCommand): string {
-  if (!usesReleasedWording()) return commandOfClient(textOf(command));
+  if (!usesReleasedWording()) return plainCommand(command);
   return command.type === 'members' ? namedMembers(textOf(command)) : textOf(command);
 }
 

@@ -88,19 +88,25 @@ export function describeOperation(operation: ObservedOperation): string {
     case 'begin':
       return 'begin';
     case 'write':
-      return `write ${operation.key} = ${describeValue(operation.value)} in #${operation.transaction}`;
+      return `write ${describeOperands(operation)} in #${operation.transaction}`;
     case 'commit':
     case 'abort':
       return `${operation.type} #${operation.transaction}`;
     case 'get':
       return `get ${operation.key}`;
     case 'put':
-      return `put ${operation.key} = ${describeValue(operation.value)}`;
+      return `put ${describeOperands(operation)}`;
     case 'append':
       return `append ${operation.key} += ${describeValue(operation.value)}`;
     case 'cas':
-      return `cas ${operation.key}: ${describeValue(operation.expected)} → ${describeValue(operation.value)}`;
+      return `cas ${describeOperands(operation)}`;
   }
+}
+
+/** Formats what an operation writes, without its verb: `x = 3` or `x: 2 → 3`. */
+export function describeOperands(operation: Extract<ObservedOperation, { type: 'write' | 'put' | 'cas' }>): string {
+  const sign = operation.type === 'cas' ? `: ${describeValue(operation.expected)} →` : ' =';
+  return `${operation.key}${sign} ${describeValue(operation.value)}`;
 }
 
 /** Formats a result, such as `#7`, `done`, `nothing` or `not swapped: it was 2`. */

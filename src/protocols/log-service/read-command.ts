@@ -2,7 +2,7 @@
 import { actorNamed } from '../kit/actors.ts';
 import type { Face } from '../kit/face/face.ts';
 import { blankOf, count, optional, QUOTED, stored } from '../kit/sentences/template.ts';
-import { NO_OP, operationIn, sortOf, wordOf, type LogCommand, type Member } from './command.ts';
+import { NO_OP, operationIn, plainCommand, sortOf, wordOf, type LogCommand, type Member } from './command.ts';
 import type { Operation } from './operation.ts';
 
 const word = blankOf<string>(String.raw`${QUOTED}|[^\s":]+`, wordOf, (text) =>
@@ -47,6 +47,9 @@ export function readCommand(value: string): LogCommand {
     }
   return { type: 'no-op', name: value };
 }
+
+/** Words the text that an event stores for a command. */
+export const commandOfClient = (value: string): string => plainCommand(readCommand(value));
 
 /** Like `readCommand`, but returns `null` if the protocol's values are the user's own text, whatever they look like. */
 export function commandIn(

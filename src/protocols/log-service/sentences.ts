@@ -1,10 +1,20 @@
-/** The stored sentences that all log protocols share: notes, and the reasons for which a server turns a client away. */
+/** The stored sentences that all log protocols share: notes, violations, and why a server turns a client away. */
 import { nameOf } from '../kit/actors.ts';
 import { ENGINE_REWORDED } from '../kit/engine.ts';
 import { hostNotes, noteWriter } from '../kit/sentences/notes.ts';
 import { released, writeSentence, type Tense, type WrittenArgs } from '../kit/sentences/table.ts';
-import { anyText, count, nodeId, optional, stored, type Template } from '../kit/sentences/template.ts';
-import { commandOfClient } from './command.ts';
+import {
+  anyText,
+  blankOf,
+  clause,
+  count,
+  nodeId,
+  oneOf,
+  optional,
+  stored,
+  type Template,
+} from '../kit/sentences/template.ts';
+import { commandOfClient } from './read-command.ts';
 
 export const serviceNotes = {
   ...hostNotes,
@@ -42,6 +52,23 @@ export const installedWords =
   (nouns: string) =>
   ({ first, last }: { first: number; last: number }, tense: Tense): string =>
     `${tense('installed', 'installs')} a snapshot in place of ${nouns} ${first} to ${last}`;
+
+/** The name of a request, such as `c1.1001#3`, of which only the client is read. */
+const asker = blankOf<string>(String.raw`c\d+\.\d+#\d+`, String, (name) => name.split('.')[0]!)('client');
+const unquoted = blankOf<string>('[^"]*?', String, String);
+
+/** Reads the violations that the checks of clients store. */
+export const clientViolations = {
+  'wrong-answer': released(stored`the response to ${clause('asked')} was ${unquoted('answer')}, but ${clause('why')}`, {
+    words: ({ asked, answer, why }) => `${asked} was answered “${answer}”, but ${why}`,
+  }),
+  'given-id': released(stored`${asker} was given ${clause('id')}`, {
+    words: ({ client, id }) => `${client} was given ${id}`,
+  }),
+  'taken-id': released(stored`${clause('given')}, which ${asker} ${oneOf('had', 'already had', 'had been given')}`, {
+    words: ({ given, client, had }) => `${given}, which ${client} ${had}`,
+  }),
+};
 
 /** The `why` of a redirect. A protocol that has had the older texts passes its engine. */
 export const redirectReasons = {

@@ -4,11 +4,11 @@ import { say } from '../kit/face/claim.ts';
 import { haveStatus, isBeaten, leads, outOf, tallied } from '../kit/face/phrases.ts';
 import { nameOf, type ReplicaView } from '../kit/protocol.ts';
 import { compareBallots } from '../paxos-family/ballot.ts';
-import { commandOfClient } from '../log-service/command.ts';
+import { commandOfClient } from '../log-service/read-command.ts';
 import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import { attemptOf } from '../paxos-family/face/attempts.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
-import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
+import { explain, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import { pill } from '../paxos-family/face/pill.ts';
 import { ACCEPTED, ALL_ROLES, cellOf, fact, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosReplica, PaxosSlot } from '../paxos-family/view.ts';
@@ -48,7 +48,6 @@ export const multipaxosFace: Face = {
     return rank === undefined ? null : { phase: 1, rank, value: null, wanted: null };
   },
   explain: (text) => explain(text, slotMeaning),
-  inFull,
   isBegun,
   held,
   election,

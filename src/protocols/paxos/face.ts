@@ -3,7 +3,7 @@ import { attemptOf, preparingBids } from '../paxos-family/face/attempts.ts';
 import { instanceFace, slotMeaning } from '../paxos-family/face/instance.ts';
 import { islandOf } from '../paxos-family/face/island.ts';
 import { instanceHeadline, instancePhase, pendingProposalOf } from '../paxos-family/face/now.ts';
-import { explain, inFull, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
+import { explain, ownerOf, rankOf } from '../paxos-family/face/ranks.ts';
 import { pill } from '../paxos-family/face/pill.ts';
 import { ALL_ROLES, held, isBegun, roles, trying, words } from '../paxos-family/face/words.ts';
 import type { PaxosRole } from '../paxos-family/view.ts';
@@ -51,7 +51,6 @@ export const paxosFace: Face = {
   now: instanceHeadline,
   phaseNow: instancePhase,
   explain: (text) => explain(text, slotMeaning),
-  inFull,
   isBegun,
   held,
   bids: preparingBids,

@@ -16,7 +16,7 @@ import { isClient, nameOf, type NodeId, type ReplicaView } from '../kit/protocol
 import type { Rank } from '../kit/votes/rank.ts';
 import { leadersIn, progressFact } from '../log-service/log-face.ts';
 import { entryCells } from '../log-family/face.ts';
-import { readableEntry } from './lin-kv.ts';
+import { briefEntry, readableEntry } from './lin-kv.ts';
 import { parsed } from './json-text.ts';
 import { messageKinds, type ProgramMessage } from './messages.ts';
 import type { ReportedReplica, ReportedSlot } from './report.ts';
@@ -79,7 +79,7 @@ function now(cluster: FaceCluster): FaceHeadline {
   }
   const down = servers.filter(({ up, view }) => !up && view !== null).map(({ node }) => node);
   if (down.length > 0) return { what: say`${haveStatus({ nodes: down, status: 'down' }, shortList)}.`, why };
-  const isStarting = servers.some(({ view }) => view === null || (view.status === 'starting' && !view.replica));
+  const isStarting = servers.some(({ view }) => view === null || view.isStarting);
   return { what: isStarting ? say`The servers are starting.` : say`Every server is up.`, why };
 }
 
@@ -122,7 +122,8 @@ export const programFace: Face = {
   now,
   whyDecided: (_, { slot, learnedFirst: node }) =>
     node === null ? say`` : say`${reportedFirst({ slot, node })}. Synod cannot see the votes behind a report.`,
-  readableValue: readableEntry,
+  readableValue: (value) => readableEntry(value),
+  briefValue: briefEntry,
   breaches: {
     ...labelBreaches,
     Agreement: {

@@ -58,17 +58,22 @@ function errorOf({ type }: KvOperation, { code, text }: JsonFields): ObservedRes
 }
 
 /** Shows a log entry that holds a client's request as that request: `write 1 = 4`. Other entries stay as they are. */
-export function readableEntry(value: string): string {
-  const requests = value.startsWith('{') && !/\d{16}/.test(value) ? requestsIn(parsed(value)) : [];
+export function readableEntry(value: string, equals = ' = '): string {
+  const requests = value.startsWith('{') && !/\d{16}/.test(value) ? requestsIn(parsed(value), equals) : [];
   return requests.length === 1 ? requests[0]! : value;
 }
 
-function requestsIn(entry: unknown): string[] {
+/** The shortest form: `write 1=4`. The example programs and the Go lab report such an entry as `write 1 = 4 (c1 #7)`. */
+export function briefEntry(value: string): string {
+  return readableEntry(value.replace(/^(write \d+) = /, '$1=').replace(/ \(c\d+ #\d+\)$/, ''), '=');
+}
+
+function requestsIn(entry: unknown, equals: string): string[] {
   if (!isObject(entry)) return [];
   const { type, key, value, from, to } = entry;
   const hasNumbers = (...fields: unknown[]): boolean => fields.every((field) => typeof field === 'number');
   if (type === 'read' && hasNumbers(key)) return [`read ${key}`];
-  if (type === 'write' && hasNumbers(key, value)) return [`write ${key} = ${value}`];
+  if (type === 'write' && hasNumbers(key, value)) return [`write ${key}${equals}${value}`];
   if (type === 'cas' && hasNumbers(key, from, to)) return [`cas ${key}: ${from} → ${to}`];
-  return Object.values(entry).flatMap(requestsIn);
+  return Object.values(entry).flatMap((field) => requestsIn(field, equals));
 }

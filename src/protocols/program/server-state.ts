@@ -71,7 +71,13 @@ export function viewServer(state: ProgramServerState): NodeView {
 function viewOf({ report, setup, isReady, paxos }: ProgramServerState): NodeView {
   if (setup.config.instances !== undefined) return viewSlots(paxos);
   if (report !== null) return viewReport(report, setup);
-  return { roles: [], leading: false, status: isReady ? 'running' : 'starting', slots: [] };
+  return {
+    roles: [],
+    leading: false,
+    status: isReady ? 'running' : 'starting',
+    slots: [],
+    ...(!isReady && { isStarting: true }),
+  };
 }
 
 export function memoryOfServer({ setup, received, printed, mistakes, report }: ProgramServerState): Json {

@@ -18,7 +18,7 @@ import type { Rank } from '../kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
 import { majorityOf } from '../kit/votes/quorum.ts';
 import { tallyIn } from '../log-service/members/joint.ts';
-import { commandOfClient } from '../log-service/command.ts';
+import { commandOfClient } from '../log-service/read-command.ts';
 import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import {
   entryCells,

@@ -142,7 +142,11 @@ function pendingProposal({ servers }: FaceCluster, slot: SlotView, hidesGoal = f
 
 function outcome(decided: string): ReturnType<NonNullable<Face['outcome']>> {
   const read = decision.read(decided);
-  return { value: read?.value ?? decided, fate: read?.outcome === 'commit' ? 'committed' : 'aborted' };
+  return {
+    value: read?.value ?? decided,
+    verb: read?.outcome ?? '',
+    fate: read?.outcome === 'commit' ? 'committed' : 'aborted',
+  };
 }
 
 const allSaid = phrase('sent', ({ kind }) => `Every participant said ${kind}.`);
@@ -172,7 +176,7 @@ function missingVote(packets: readonly SlotPacket[], node: NodeId): MissingVote 
 
 function whyDecided({ servers }: FaceCluster, { slot, value, learnedFirst, packets = [] }: SlotOutcome): Statement {
   const [node, ...participants] = servers.map((server) => server.node) as [NodeId, ...NodeId[]];
-  if (outcome(value).fate === 'committed') return allSaid({ slot, nodes: participants, to: [node], kind: 'yes' });
+  if (outcome(value).verb === 'commit') return allSaid({ slot, nodes: participants, to: [node], kind: 'yes' });
   // Only a participant that says no knows the outcome before the coordinator.
   if (learnedFirst !== null && learnedFirst !== node) return refused({ slot, node: learnedFirst });
   const causes = participants.map((one) => missingVote(packets, one));
@@ -261,7 +265,7 @@ export const twophaseFace: Face = {
     type === 'yes' || type === 'ask' ? { slot, value, isOverdue: type === 'ask' } : null,
   whyDecided,
   whyFinal: (decided) =>
-    outcome(decided).fate === 'committed'
+    outcome(decided).verb === 'commit'
       ? 'The coordinator has saved the commit, and a participant that said yes never aborts by itself.'
       : 'A commit needs the consent of every server, and one of them has saved the abort.',
   now,

@@ -7,6 +7,7 @@ import {
   type ExplainedSpan,
   type Face,
   type LabelledValue,
+  type SlotCell,
   type FaceHeadline,
   type IslandStatus,
   type FaceServer,
@@ -15,7 +16,7 @@ import { say } from '../kit/face/claim.ts';
 import { leads, nodesWithStatus, outOf } from '../kit/face/phrases.ts';
 import type { Rank } from '../kit/votes/rank.ts';
 import { nameOf, type NodeId, type ReplicaView, type SlotView } from '../kit/protocol.ts';
-import { commandOfClient, plainMember, sortOf } from '../log-service/command.ts';
+import { plainCommand, plainMember } from '../log-service/command.ts';
 import { leaderHeadline, leadersIn, progressFact } from '../log-service/log-face.ts';
 import {
   entryCells,
@@ -46,14 +47,16 @@ const lastText = (last: Zxid): string => (last.epoch === 0 ? 'none' : zxidText(l
 
 /** Formats a command. A change of members names the new group, then the group that it replaces. */
 function readable(value: string): string {
-  const command = sortOf(value) === 'members' ? readCommand(value) : null;
-  if (command?.type !== 'members' || command.old === undefined) return commandOfClient(value);
+  const command = readCommand(value);
+  if (command.type !== 'members' || command.old === undefined) return plainCommand(command);
   const [members, old] = [command.members, command.old].map((group) => group.map(plainMember).join(' '));
   return `members ${members} instead of ${old}`;
 }
 
-const cellOf = (entry: EntryView | null | undefined): Pick<LabelledValue, 'rank' | 'text'> =>
-  fact('', entry?.rank ?? null, entry ? `${zxidText(entry.zxid)} ${readable(entry.value)}` : undefined);
+const cellOf = (entry: EntryView | null | undefined): SlotCell =>
+  entry
+    ? { ...fact('', entry.rank, `${zxidText(entry.zxid)} ${readable(entry.value)}`), value: entry.value }
+    : fact('', null);
 
 /** Returns the server's epoch, with its leader: the current one during broadcast, else the accepted one. */
 function epochOf({ current, accepted, leader, phase }: ZabReplica): Rank {

@@ -11,6 +11,7 @@ import {
   roleShown,
   sentOf,
   slotsText,
+  THE_OTHERS,
   type Narrator,
   type NodeStep,
   type Wording,
@@ -142,7 +143,7 @@ function voteText(step: Step, to: string, { mode, choice }: Vote): string {
   if (mode === 'following') return `tells ${to} that it follows ${nameOf(choice.leader)}`;
   if (choice.leader === 0) return `asks ${to} who leads`;
   const candidate = choice.leader === step.node ? 'itself' : nameOf(choice.leader);
-  return `votes for ${candidate} (${credentials(choice)})${to === 'the others' ? '' : ` and tells ${to}`}`;
+  return `votes for ${candidate} (${credentials(choice)})${to === THE_OTHERS ? '' : ` and tells ${to}`}`;
 }
 
 function sendText(step: Step, to: string, message: ZabMessage): string {

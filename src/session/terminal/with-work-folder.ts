@@ -19,8 +19,7 @@ export async function withWorkFolder<T>(use: (folder: string) => Promise<T>, can
     return await use(folder);
   } catch (error) {
     const failure = folder === undefined ? storageFailure(error, tmpdir()) : error;
-    if (!(failure instanceof SystemFailure && failure.text.isDisk && failure.message.includes(folder ?? '')))
-      throw failure;
+    if (!(failure instanceof SystemFailure && failure.text.path?.startsWith(folder ?? ''))) throw failure;
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
     const remedy = (inline: string): string =>
       `${failure.text.remedy} Set ${variable} to choose another folder${canRunInline ? `, or use ${inline}, which needs no disk` : ''}.`;

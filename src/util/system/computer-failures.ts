@@ -29,23 +29,35 @@ export function failureCodeIn(text: string): string {
  * Returns `null` for any other error, such as a wrong path.
  * @param what a clause that says what failed, or the empty text
  */
-export function computerFailure(error: unknown, what = '', attempt: FileOperation = 'write'): SystemFailure | null {
-  return error instanceof SystemFailure ? error : failureWithCode(systemCode(error), what, attempt);
+export function computerFailure(
+  error: unknown,
+  what = '',
+  attempt: FileOperation = 'write',
+  path?: string,
+): SystemFailure | null {
+  return error instanceof SystemFailure ? error : failureWithCode(systemCode(error), what, attempt, path);
 }
 
-export function failureWithCode(code: string, what: string, attempt: FileOperation = 'write'): SystemFailure | null {
+export function failureWithCode(
+  code: string,
+  what: string,
+  attempt: FileOperation = 'write',
+  path?: string,
+): SystemFailure | null {
   if (!Object.hasOwn(TEXTS, code)) return null;
   const { reason, remedy } = systemFault(Object.assign(new Error(code), { code }), attempt);
-  const isDisk = !NOT_OF_DISK.includes(code);
-  return new SystemFailure({ reason: what === '' ? reason : `${what}: ${reason}`, remedy, isDisk });
+  const isDisk = path !== undefined && !NOT_OF_DISK.includes(code);
+  return new SystemFailure({ reason: what === '' ? reason : `${what}: ${reason}`, remedy, ...(isDisk && { path }) });
 }
 
 /** For an error in one of Synod's own folders, which is never the user's mistake. */
 export function storageFailure(error: unknown, folder: string): SystemFailure {
   const what = `the nodes' files cannot be kept in ${folder}`;
-  const known = computerFailure(error, what) ?? failureWithCode(failureCodeIn(String(error)), what);
+  const known =
+    computerFailure(error, what, 'write', folder) ??
+    failureWithCode(failureCodeIn(String(error)), what, 'write', folder);
   const reason = `${what}: ${systemFault(error, 'write').reason}`;
-  return known ?? new SystemFailure({ reason, remedy: 'Check that folder and its disk.', isDisk: true });
+  return known ?? new SystemFailure({ reason, remedy: 'Check that folder and its disk.', path: folder });
 }
 
 /**

@@ -9,7 +9,8 @@ import { shortList } from '#protocols/kit/face/phrases.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { protocolNamed } from '#protocols/kits.ts';
-import { describeOperation, type Operation } from '#protocols/log-service/operation.ts';
+import { describeOperands, describeOperation, type Operation } from '#protocols/log-service/operation.ts';
+import { parseOperationText } from '#protocols/log-service/text.ts';
 import { capital } from '#util/format.ts';
 import { sameJson } from '#util/json.ts';
 import { faceIn } from './cluster.ts';
@@ -39,17 +40,22 @@ const holders = phrase('voted', ({ nodes }) => shortList(nodes));
 const RIVALS_MAX = 3;
 
 export function wantedText(wanted: string | Operation): string {
-  return typeof wanted === 'string' ? wanted : describeOperation(wanted).replace(/^put /, '');
+  if (typeof wanted === 'string') return wanted;
+  return wanted.type === 'put' ? describeOperands(wanted) : describeOperation(wanted);
 }
 
 /** Whether the run's script asks for this. Events do not tell its requests from the user's. */
 export function isScripted({ script = [] }: Pick<RunHeader, 'script'>, wanted: string | Operation): boolean {
-  // A script may spell an operation as text.
-  const bare = (one: string | Operation): string => wantedText(one).replace(/^put |[\s"]/g, '');
   return script.some(({ command }) => {
     if (command.type === 'propose') return (command.value ?? wanted) === wanted;
-    const asked = command.type === 'request' && (command.request.operation ?? command.request.value);
-    return Boolean(asked) && bare(asked as string | Operation) === bare(wanted);
+    if (command.type !== 'request') return false;
+    const { operation, value } = command.request;
+    // A script may spell an operation as text.
+    const asked =
+      typeof operation === 'string'
+        ? parseOperationText(operation, { quotes: true, nothing: 'nothing' })
+        : (operation ?? value);
+    return Boolean(asked) && wantedText(asked as string | Operation) === wantedText(wanted);
   });
 }
 

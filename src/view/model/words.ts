@@ -78,10 +78,7 @@ export function bareCommand(face: Face, value: string): string {
 
 /** Returns a command without its client and verb, such as `x=1`, or `#3: x=1` in transaction 3. */
 export function briefCommand(face: Face, value: string): string {
-  if (face.isOpaque)
-    return readable(face, value)
-      .replace(/^(write \d+) = /, '$1=')
-      .replace(/ \(c\d+ #\d+\)$/, '');
+  if (face.isOpaque) return face.briefValue?.(value) ?? readable(face, value);
   const command = commandIn(face, value);
   if (command?.type === 'members') return command.old ? 'joint' : `members: ${command.members.length}`;
   if (command?.type !== 'operation') return value;

@@ -7,7 +7,7 @@ import type { NodeCard } from './nodes/card.ts';
 type Card = Omit<NodeCard, 'name'>;
 
 const VOTED = 'voted for';
-const NO_ROW = { label: '', rank: '', value: '' };
+const NO_ROW = { label: '', rank: '', rankParts: '', value: '' };
 
 /** The values of a card's fields while a mark is hidden. */
 const blanks: { readonly [Mark in Showable]?: Partial<Card> } = {
@@ -50,7 +50,7 @@ export function introducedCard(card: Card, hidden: Hidden, vote: string): Card {
   // Without its slot beside it, a promise would pass for one of the slot in focus.
   const hidesRank = hides('ranks') || (disc.state === 'neutral' && shown.otherSlot !== card.otherSlot);
   const hasOwnRows = !speaksPlainly(hidden) && !hides('votes') && !hides('learned');
-  const voted = hides('votes') || vote === '' ? NO_ROW : { label: shown.voteVerb, rank: '', value: vote };
+  const voted = hides('votes') || vote === '' ? NO_ROW : { ...NO_ROW, label: shown.voteVerb, value: vote };
   return {
     ...shown,
     status: hasOwnRows && !(card.counts && hides('leaders')) ? card.status : '',

@@ -1,6 +1,6 @@
 /** Formats each event as one sentence of the log, for both the window and the CLI. */
 import { DEPARTURES_ENTRY } from '#protocols/kit/mutants/departure.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { plainText } from '#protocols/kit/plain-text.ts';
 import { nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';

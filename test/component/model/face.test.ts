@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { rowTexts } from '#view/stage/nodes/cards.ts';
 import ExplainTip from '#renderer/components/ExplainTip.vue';
 import RankTag from '#renderer/components/RankTag.vue';
 import { clusterOf } from '#view/model/cluster.ts';
@@ -41,7 +42,11 @@ describe('the Paxos face', () => {
   });
 
   it('the Paxos view spells out a ballot, but not a value that looks like one', () => {
-    expect(face.inFull('accepted 1.4 = "1.5"')).toBe('accepted 1.4 (round 1 of n4) = "1.5"');
+    const rank = face.rank({ round: 1, node: 4 });
+    const row = { label: 'accepted', rank: rank.text, rankParts: rank.parts!, value: '1.5' };
+    expect(rowTexts({ rows: [row, { ...row, rank: '', value: '' }] }, true)).toEqual([
+      'accepted 1.4 (round 1 of n4) 1.5',
+    ]);
   });
 
   it('the Paxos view counts the replies against the quorum of each phase', async () => {

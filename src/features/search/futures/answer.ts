@@ -5,6 +5,8 @@ import type { PaperDifference } from '#protocols/kit/proofs/exact.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
+import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
+import { commandIn } from '#protocols/log-service/read-command.ts';
 
 /** An outcome that is already decided, or was reached in a simulated continuation of the run (a future). */
 export interface FutureOutcome {
@@ -108,11 +110,16 @@ function fateText(face: Face, outcome: FutureOutcome, verb: string): string {
 function quoted(face: Face, answer: FutureAnswer, outcome: FutureOutcome): string {
   if (outcome.entry !== null && GIVEN_NAME.test(outcome.value))
     return `the entry of ${face.words.rank} ${face.rank(outcome.entry).text} (“${outcome.value}”)`;
-  const name = outcomeName(face, answer, outcome);
-  const command = face.readableValue?.(outcome.value);
-  if (command === undefined) return name;
-  const noun = command === 'no-op' ? 'a no-op' : `“${command}”`.replace(/^“(c\d+): /, '$1’s “');
-  return noun + name.slice(command.length);
+  const { value } = outcome;
+  if (face.readableValue === undefined) return outcomeName(face, answer, outcome);
+  const command = commandIn(face, value);
+  const noun =
+    command?.type === 'operation'
+      ? `${nameOf(command.client)}’s “${textOfOperation(command.operation)}”`
+      : sortOf(value) === 'no-op'
+        ? 'a no-op'
+        : `“${face.readableValue(value)}”`;
+  return outcomeName(face, answer, outcome, noun);
 }
 
 export function basisText(face: Face, answer: FutureAnswer): string {
@@ -158,8 +165,12 @@ export function futurePathText(face: Face, { restarted, elected, withoutTcp }: F
 }
 
 /** Names an outcome. Log entries with equal text are distinguished by their term or epoch. */
-function outcomeName(face: Face, { outcomes }: FutureAnswer, { value, entry }: FutureOutcome): string {
-  const name = face.readableValue?.(value) ?? value;
+function outcomeName(
+  face: Face,
+  { outcomes }: FutureAnswer,
+  { value, entry }: FutureOutcome,
+  name = face.readableValue?.(value) ?? value,
+): string {
   if (outcomes.filter((other) => other.value === value).length < 2) return name;
   return `${name} of ${entry === null ? `a new ${face.words.rank}` : `${face.words.rank} ${face.rank(entry).text}`}`;
 }

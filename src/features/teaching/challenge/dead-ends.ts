@@ -97,8 +97,7 @@ export class Reach {
     if (knownValues(this.#header, 'value').isOpen) return [];
     const slots = (this.#header.script ?? []).flatMap(({ command }) => {
       if (command.type !== 'propose') return [];
-      // The outcome of a transaction ends with the proposed value.
-      const readings = [value, value.slice(value.indexOf(' ') + 1)];
+      const readings = [value, faceOf({ name: this.#header.protocol }).outcome?.(value).value ?? value];
       return readings.some((reading) => looksSame(reading, command.value!)) ? [command.slot] : [];
     });
     return slots.every((slot) => slot !== undefined) ? [...new Set(slots)] : [];

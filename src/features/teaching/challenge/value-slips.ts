@@ -1,9 +1,10 @@
 /** Warns about a value in a condition that will probably never occur in the challenge's runs. */
 import { looksSame } from '#cluster/world/same-text.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
-import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
+import { operationIn, sortOf, textOfOperation } from '#protocols/log-service/command.ts';
 import type { Operation } from '#protocols/log-service/operation.ts';
 import { isOperationText, parseOperationText } from '#protocols/log-service/text.ts';
+import { FIXED_RESULT } from '#scenario/judge/values.ts';
 import { closestName } from '#util/spelling.ts';
 import type { IdleRun } from './idle-run.ts';
 import type { ChallengeHeader } from './setup.ts';
@@ -24,14 +25,14 @@ export function valueSlip({ kind, text }: NamedValue, header: ChallengeHeader, i
     .replaceAll(/@[\d.]+"/g, '"')
     .includes(quoted(text));
   if (kind === 'result') {
-    if (isGiven || /^(?:#\d+$|not swapped: |refused: )/.test(text)) return null;
+    if (isGiven || FIXED_RESULT.test(text)) return null;
     const results = { ...known, isOpen: known.isOpen || idle.hasLoad };
     return unknownValue(text.replace(/^"(.+)"$/, '$1'), results, 'no client writes', header);
   }
   if (isGiven || idle.learned.some((value) => looksSame(value, text))) return null;
   const protocol = protocolNamed(header.protocol);
   if (protocol.propose === null) {
-    if (sortOf(text) !== 'command' || /^c\d+\.\d+#\d+ /.test(text)) return null;
+    if (sortOf(text) !== 'command' || operationIn(text) !== null) return null;
     if (writesByHand(header) && /^(put x = )?\S+$/.test(text) && !GRAMMAR.test(text)) return null;
     if (setupWriteOf(text, header) !== null) return null;
     const typed = text.replace(/^c\d+:?\s+/, '');

@@ -16,6 +16,8 @@ export type { IslandStatus };
 export interface ShownRank {
   /** The short form for a tag: `3.1`. */
   readonly text: string;
+  /** What the short form stands for, if it has parts: `round 3 of n1`. */
+  readonly parts?: string;
   /** Sort key: a higher rank has a higher number. */
   readonly order: number;
   /** The node that started this term or epoch. */
@@ -107,6 +109,11 @@ export interface LabelledValue {
   readonly text: string;
 }
 
+export interface SlotCell extends Pick<LabelledValue, 'rank' | 'text'> {
+  /** The stored value, if `text` says more than that. */
+  readonly value?: string;
+}
+
 export interface ReplyTally extends Statement {
   /** The text while a question is open, since the size of a quorum may be the question: `2 promises`. */
   readonly withoutGoal: string;
@@ -137,7 +144,7 @@ export interface SlotColumn {
   /** Whether to highlight the highest term or epoch in the column. */
   readonly ranked: boolean;
   /** Returns a server's cell, or a string that says why it has none. */
-  cell(server: Pick<FaceServer, 'view'>, slot: number): Pick<LabelledValue, 'rank' | 'text'> | string;
+  cell(server: Pick<FaceServer, 'view'>, slot: number): SlotCell | string;
 }
 
 export interface FaceServer {
@@ -251,8 +258,6 @@ export interface Face {
   rank(rank: Rank): ShownRank;
   /** Splits a sentence of the event log into spans, with tooltips for ranks and slots. */
   explain(text: string): readonly ExplainedSpan[];
-  /** Spells out the ranks in a sentence: `promised 1.4 (round 1 of n4)`. */
-  inFull(text: string): string;
   isBegun(slot: SlotView): boolean;
   /** Returns the vote or entry that a node has saved for the slot, chosen or not. */
   held(slot: SlotView): { readonly rank: Rank | null; readonly value: string } | null;
@@ -287,8 +292,8 @@ export interface Face {
   phaseNow?(cluster: FaceCluster, slot: number): PhaseInProgress | null;
   /** Returns the slot that the headline is about, or `null` for the latest slot. */
   focus?(cluster: FaceCluster): number | null;
-  /** Splits a decision such as `abort red` into its subject (`red`) and its fate (`aborted`). */
-  outcome?(value: string): { readonly value: string; readonly fate: string };
+  /** Splits a decision such as `abort red` into its subject (`red`), its verb (`abort`) and its fate (`aborted`). */
+  outcome?(value: string): { readonly value: string; readonly verb: string; readonly fate: string };
   /**
    * Returns the transaction whose outcome the sender of a message waits for, having said yes; otherwise `null`.
    * `isOverdue` is set if it has timed out. @default no server can be blocked
@@ -300,6 +305,8 @@ export interface Face {
   whyFinal?(value: string): string;
   /** Formats a value for display. @default unchanged */
   readableValue?(value: string): string;
+  /** Shortens a value of a user's program for a cell. @default `readableValue` */
+  briefValue?(value: string): string;
   /**
    * Whether a message is a request whose replies the sender needs in order to decide the slot.
    * @default true for the first message kind of each phase, unless the message's `slot` field names another slot
@@ -341,11 +348,10 @@ export interface Face {
   readonly stuckAfterDecision?: string;
 }
 
-export const withoutRanks: Pick<Face, 'rank' | 'owner' | 'explain' | 'inFull'> = {
+export const withoutRanks: Pick<Face, 'rank' | 'owner' | 'explain'> = {
   rank: (rank) => ({ text: formatRank(rank), order: rank.round, node: rank.node, meaning: '' }),
   owner: () => null,
   explain: (text) => [{ text, meaning: undefined }],
-  inFull: (text) => text,
 };
 
 /** Splits a text into spans, and gives each match of a global pattern a tooltip. */

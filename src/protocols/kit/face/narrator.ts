@@ -42,6 +42,9 @@ export interface Recall {
   readonly role: string;
 }
 
+/** What `who` returns for every server but the node itself. */
+export const THE_OTHERS = 'the others';
+
 export interface Wording<Known extends Recall = Recall> {
   /** What was known before the step. */
   readonly before: Known;

@@ -75,7 +75,7 @@ export function writeSentence<Table extends Forms, Code extends keyof Table & st
 
 /** Reads a text that any engine has stored. Returns `null` if it is none of the table's. */
 export function readSentence<Table extends Forms>(table: Table, text: string): Sentence<Table> | null {
-  if (text.startsWith('{')) {
+  if (text.startsWith('{') && Object.values(table).some(({ texts }) => texts.length === 0)) {
     const sentence = JSON.parse(text) as Sentence<Table>;
     return Object.hasOwn(table, sentence.code) ? sentence : null;
   }
@@ -85,4 +85,14 @@ export function readSentence<Table extends Forms>(table: Table, text: string): S
       if (args !== null) return { code, ...args } as Sentence<Table>;
     }
   return null;
+}
+
+/**
+ * Returns the words for a stored text, still with the IDs of nodes. Its arguments may be further sentences of the table,
+ * such as what was done and why that is wrong. A text that the table lacks stays as it is.
+ */
+export function reworded(table: Forms, text: string): string {
+  const sentence = readSentence(table, text);
+  const words = (sentence && table[sentence.code]!.words?.(sentence, PAST)) ?? text;
+  return words === text ? text : reworded(table, words);
 }

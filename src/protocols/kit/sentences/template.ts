@@ -61,6 +61,8 @@ export const nodeId = blankOf<NodeId>(String.raw`n\d+`, idOf, (id) => actorNamed
 export const quoted = blankOf<string>(QUOTED, JSON.stringify, JSON.parse);
 /** Any text. Use at most one in a template. */
 export const anyText = blankOf<string>('.*', String, String);
+/** A part of a sentence, as short as it can be. It never ends within a user's quoted value. */
+export const clause = blankOf<string>(`(?:${QUOTED}|[^"])*?`, String, String);
 
 export const rank = blankOf<Rank>(
   String.raw`\d+\.\d+|–`,

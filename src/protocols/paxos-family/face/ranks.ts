@@ -5,27 +5,22 @@ import { ACTORS_MAX, nameOf, nameOrNumber, nodeCalled, type NodeId } from '#prot
 export function rankOf(ballot: Ballot): ShownRank {
   const text = formatBallot(ballot);
   const { round, node } = ballot;
+  const parts = `round ${round} of ${nameOf(node)}`;
   return {
     text,
+    ...(ballot.text === undefined && { parts }),
     order: round * (ACTORS_MAX + 1) + node,
     node,
     meaning:
       ballot.text !== undefined
         ? `Ballot ${text} of ${nameOf(node)}, as the program writes it.`
-        : `Ballot ${text}: round ${round} of ${nameOf(node)}. A higher round wins; in the same round, the higher node.`,
+        : `Ballot ${text}: ${parts}. A higher round wins; in the same round, the higher node.`,
   };
 }
 
 /** Matches a ballot (but not a time, percentage or factor), or an instance or slot number. */
 const BALLOT_OR_SLOT =
   /(?<![×.\d]|= )([1-9]\d*)\.(1[0-5]|[1-9]|\p{L}[\p{L}\p{N}\p{M}_′'-]*)(?!\.?\d| ?(?:[µm]?s\b|%|×|min\b))|\b(?:instance|slot) (\d+)\b/gu;
-
-/** Spells out each ballot. Quoted text is a value, and stays unchanged. */
-export function inFull(text: string): string {
-  return text.replaceAll(/"[^"]*"|\b([1-9]\d*)\.(1[0-5]|[1-9])\b/g, (found, round?: string, node?: string) =>
-    round === undefined ? found : `${found} (round ${round} of ${nameOf(Number(node))})`,
-  );
-}
 
 export function explain(text: string, slotMeaning: (slot: number) => string): ExplainedSpan[] {
   return explainMatches(text, BALLOT_OR_SLOT, ([, round, owner, slot]) => {

@@ -5,7 +5,7 @@ import { foundWith, harmIn, ruleSentence, tellViolations } from '#cluster/world/
 import type { ViolationWorld, World } from '#cluster/world/world.ts';
 import { CHECK_FAILED } from '#cluster/world/assumptions.ts';
 import { namedText } from '#protocols/kit/named-text.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { capital, clockText } from '#util/format.ts';
 
 /** @param violations the run's, in order */

@@ -30,7 +30,7 @@ function partsOf(protocol: Named): { readonly what: string; readonly where: stri
 
 export function disasterTitle(protocol: Named): string {
   const { what, where } = partsOf(protocol);
-  return `T${what.slice(1)} ${faceOf(protocol).words.chosen}${where}`;
+  return `${capital(what)} ${faceOf(protocol).words.chosen}${where}`;
 }
 
 /** Says what broke, in a short sentence without a full stop. */
@@ -68,7 +68,7 @@ export function consequenceOf(
   if (clientHarms[check] !== undefined) return clientHarms[check].headline;
   const { what, where } = partsOf(protocol);
   const { chosen } = faceOf(protocol).words;
-  const subject = `T${what.slice(1)}`;
+  const subject = capital(what);
   // The check also fails if a node learns a value that no quorum has chosen.
   if (check === disaster && slot !== undefined && chosenValues(slot).length < 2) return 'Nodes disagree';
   if (check === disaster) return `${subject} are ${chosen}${where}`;

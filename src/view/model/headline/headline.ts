@@ -159,11 +159,16 @@ function orphanLine(world: World, slot: number): HeadlineDraft | null {
   };
 }
 
+export const HOW_TO_PROPOSE = {
+  mouse: 'Right-click a node to propose a value.',
+  touch: 'Touch and hold a node to propose a value.',
+};
+
 function idleLine(slot: number, scripted: boolean): HeadlineDraft {
   if (slot > 0) return { what: say`Nothing is being decided.`, why: say`No proposal is pending.` };
   return {
     what: say`Nothing has been proposed yet.`,
-    why: scripted ? say`The scenario proposes a value as it plays.` : say`Right-click a node to propose a value.`,
+    why: scripted ? say`The scenario proposes a value as it plays.` : say`${HOW_TO_PROPOSE.mouse}`,
   };
 }
 

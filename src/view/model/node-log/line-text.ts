@@ -6,7 +6,7 @@ import type { LossCause } from '#cluster/events/events.ts';
 import { settingTexts } from '#cluster/results/setting-changes.ts';
 import { tellViolations } from '#cluster/world/violations.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
-import type { Wording } from '#protocols/kit/face/narrator.ts';
+import { THE_OTHERS, type Wording } from '#protocols/kit/face/narrator.ts';
 import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
@@ -183,7 +183,7 @@ function whoText(self: NodeId, nodes: readonly NodeId[], servers: readonly NodeI
   const others = nodes.filter((node) => node !== self).sort((a, b) => a - b);
   if (others.length === 0) return 'itself';
   if (others.length > 1 && servers.every((node) => node === self || others.includes(node)))
-    return others.length < nodes.length ? 'all' : 'the others';
+    return others.length < nodes.length ? 'all' : THE_OTHERS;
   const names = [...(others.length < nodes.length ? ['itself'] : []), ...others.map(nameOf)];
   return names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
 }

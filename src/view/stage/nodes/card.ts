@@ -6,6 +6,8 @@ import type { Square } from './ribbon.ts';
 export interface CardRow {
   readonly label: string;
   readonly rank: string;
+  /** `round 2 of n3` */
+  readonly rankParts: string;
   readonly value: string;
 }
 

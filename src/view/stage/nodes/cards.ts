@@ -21,7 +21,7 @@ import { bareCommand, fateOf, isMembershipChange, readable, slotWord } from '../
 import type { CardRow, CardRows, NodeCard } from './card.ts';
 import { exchangeOf, waitsOf } from './client-text.ts';
 import { hasCrown } from './crown.ts';
-import { discOf, NEUTRAL_DISC, outcomeWord, unsavedVote, voteText } from './disc.ts';
+import { discOf, NEUTRAL_DISC, unsavedVote, voteText } from './disc.ts';
 import { campaignOf, electionOf } from './election.ts';
 import { lagOf, progressOf, ribbonOf } from './ribbon.ts';
 import { hasOwnRoles, mainRoleOf } from './roles.ts';
@@ -241,7 +241,7 @@ function rowsOf([first, second]: readonly (Partial<LabelledValue> | undefined)[]
 }
 
 function rowOf({ what = '', rank, text = '' }: Partial<LabelledValue> = {}): CardRow {
-  return { label: what, rank: rank?.text ?? '', value: text };
+  return { label: what, rank: rank?.text ?? '', rankParts: rank?.parts ?? '', value: text };
 }
 
 type ProposalFields = Pick<
@@ -287,7 +287,7 @@ function badgeText(world: World, value: string): string {
 }
 
 function briefOf(world: World, value: string): string {
-  return faceIn(world).outcome === undefined ? badgeText(world, value) : outcomeWord(world, value);
+  return faceIn(world).outcome === undefined ? badgeText(world, value) : faceIn(world).outcome!(value).verb;
 }
 
 function rivalOf(chosen: ChosenWorld | undefined, known: string): string {
@@ -344,8 +344,10 @@ export function proposalSentence({ proposal, instead, wantVerb }: Omit<NodeCard,
 }
 
 /** The rows in words, without the empty ones: `promised 3.1`, `accepted 2.3 red`. */
-export function rowTexts({ rows }: Pick<NodeCard, 'rows'>): string[] {
+export function rowTexts({ rows }: Pick<NodeCard, 'rows'>, inFull = false): string[] {
   return rows
     .filter(({ rank, value }) => rank !== '' || value !== '')
-    .map(({ label, rank, value }) => [label, rank, value].filter((part) => part !== '').join(' '));
+    .map(({ label, rank, rankParts, value }) =>
+      [label, rank, inFull && rankParts && `(${rankParts})`, value].filter(Boolean).join(' '),
+    );
 }

@@ -1,23 +1,34 @@
 /** What a client waits for, or what it was last told. */
 import type { NodeWorld, OperationWorld, World } from '#cluster/world/world.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
-import { describeResult, type ObservedOperation, type ObservedResult } from '#protocols/log-service/operation.ts';
+import {
+  describeOperands,
+  describeResult,
+  type ObservedOperation,
+  type ObservedResult,
+  type Operation,
+} from '#protocols/log-service/operation.ts';
+import { wantedText } from '../../model/own-value.ts';
 
 /** Returns the oldest pending request, or else the last answer, in wordings from longest to shortest. */
 export function exchangeOf(world: World, { node, up, view, startedSeq }: NodeWorld): readonly string[] {
   if (!up || view?.client === undefined) return [];
-  const request = view.client.waiting[0]?.text;
-  if (request !== undefined) {
-    const brief = request.replace(/^(put|write|cas) | in #\d+$/g, '');
-    return [request.replace(/^put /, ''), brief, request.split(' ')[0]].map((text) => `${text} …`);
-  }
+  const [oldest] = view.client.waiting;
   let last: OperationWorld | undefined;
   for (const one of world.operations.values()) {
     if (one.client !== node || one.seq < startedSeq) continue;
+    if (one.session === oldest?.session && one.sequence === oldest.sequence)
+      return waitTexts(JSON.parse(one.operation));
     if (last === undefined || (one.until ?? one.from) >= (last.until ?? last.from)) last = one;
   }
+  if (oldest !== undefined) return [`${oldest.text} …`];
   if (last === undefined) return [];
   return last.result === null ? ['no answer'] : answerTexts(JSON.parse(last.operation), JSON.parse(last.result));
+}
+
+function waitTexts(operation: Operation): readonly string[] {
+  const brief = 'value' in operation ? describeOperands(operation) : wantedText(operation);
+  return [wantedText(operation), brief, operation.type].map((text) => `${text} …`);
 }
 
 /** The failures that are told with a reason, without it. */

@@ -104,15 +104,10 @@ function transactionDisc(world: World, node: NodeWorld, slot: number, learned: s
   return {
     state: node.up ? 'filled' : 'ring',
     ink: entryInk(world, { slot, value: outcome, rank: null }),
-    word: outcomeWord(world, outcome),
+    word: faceIn(world).outcome!(outcome).verb,
     hasTick: node.up,
     ...(hasRefused && { aside: 'said no' }),
   };
-}
-
-/** Returns a decision without its subject: `abort` for `abort red`. */
-export function outcomeWord(world: World, outcome: string): string {
-  return outcome.slice(0, outcome.length - faceIn(world).outcome!(outcome).value.length).trim();
 }
 
 /** Says what a server has voted for in a slot that its disc does not show: `accepted red`. Empty if it has no vote. */

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import LabChip from '#renderer/features/fuzz/LabChip.vue';
 import LabDialog from '#renderer/features/fuzz/LabDialog.vue';

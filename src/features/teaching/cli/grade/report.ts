@@ -42,9 +42,11 @@ function json(grades: Grades): string {
     .join('');
 }
 
+const HEADINGS = ['File', 'Outcome', 'Moves', 'Details'];
+
 function text({ title, par, proof, rows }: Grades): string {
   const table = [
-    ['File', 'Outcome', 'Moves', 'Details'],
+    HEADINGS,
     ...rows.map((row) => {
       const { file, outcome, moves, branch } = row;
       const details = [
@@ -68,7 +70,7 @@ function text({ title, par, proof, rows }: Grades): string {
 /** Whether a file that starts so is the result of an earlier grading, also one that a spreadsheet has saved again. */
 export function isReport(start: Buffer): boolean {
   const saved = new TextDecoder(start[0] === 0xff ? 'utf-16le' : 'utf-8').decode(start);
-  return /^(\{"file":|"?file"?[,;\t]"?outcome\b|.*: par \d+, (best known|proved)\..*\s+File +Outcome)/.test(saved);
+  return /^(\{"file":|"?file"?[,;\t]"?outcome\b)/.test(saved) || RegExp(`^.*\\s+${HEADINGS.join(' +')}`).test(saved);
 }
 
 export const reports = { text, csv, json };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { InlineCluster } from '#cluster/inline/inline.ts';
-import { violationText } from '#protocols/kit/proofs/violation-text.ts';
+import { violationText } from '#protocols/violation-text.ts';
 import { library } from '#scenario/library.ts';
 import { faultSentence } from '#cluster/events/fault-text.ts';
 import { breachOf } from '#cluster/world/violations.ts';
@@ -41,6 +41,11 @@ it.each([
     'c1.1001#3 was given transaction #1, which c2.1001#1 already had',
     'c1 was given transaction #1, which c2 already had',
   ],
+  [
+    'refused: operation 3 of this session was over before operation 5',
+    'refused: the client has already made a later request',
+  ],
+  ['{ is what a program printed', '{ is what a program printed'],
   ['n1 voted for n3@2 in term 2', 'n1 voted for n3 (new disk) in term 2'],
 ])('violationText keeps the facts of "%s"', (stored, shown) => {
   expect(violationText(stored)).toBe(shown);
