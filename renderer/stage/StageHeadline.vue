@@ -79,6 +79,7 @@ const failure = computed(() => {
         isHarm(session.proven, violation.check) ? violation : causeOf(violation),
       ),
       facts,
+      slot: violation.slot,
     };
   }
   const incident = run.playing ? null : timeline.shownIncident;
@@ -86,6 +87,14 @@ const failure = computed(() => {
   const { headline, brief = headline, steps } = incident;
   return { title: headline.length < HEADLINE_MAX ? headline : brief, facts: steps.map(({ text }) => text) };
 });
+
+/** Beside a violation, the question is about its slot, which need not be the latest. */
+function askWhy(): void {
+  const broken = failure.value?.slot;
+  if (selection.slot === null && broken !== undefined && run.world!.chosen.has(broken)) why.explain(broken, true);
+  else why.explain(props.slotNumber, selection.slot !== null);
+}
+
 const statement = computed(() =>
   run.withholds
     ? say`${questionHeadline.rest}`
@@ -161,7 +170,7 @@ const asks = computed(
     <template v-if="run.hidesVotes">
       <component :is="part" v-for="(part, i) in featureParts('verdict')" :key="i" />
     </template>
-    <button v-else type="button" class="button" @click="why.explain(slotNumber, selection.slot !== null)">Why?</button>
+    <button v-else type="button" class="button" @click="askWhy">Why?</button>
   </div>
   <div
     ref="box"

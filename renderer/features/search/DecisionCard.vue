@@ -24,8 +24,7 @@ const text = computed(() => {
   const { seq, exact, otherwise, free } = decision.value;
   const when = places.text(decision.value);
   const { words } = run.face;
-  if (!exact)
-    return `There are too many futures to tell. At the latest, it was decided with the last vote, at ${when}.`;
+  if (!exact) return `There are too many futures to tell. It was final by ${when} at the latest.`;
   const final = `It became final at ${places.ofEvent(props.chosen)}.`;
   if (otherwise === '') return `No other outcome was found. ${final}`;
   const name = `${otherwise === props.chosen.value ? 'another ' : ''}${readable(run.face, otherwise)}`;

@@ -114,6 +114,7 @@ export function changesOf(old: Conditions, event: RunEvent, world: World): Chang
           key: `${event.fault} ${event.node}`,
           kind,
           text,
+          ...(kind === 'repair' && fault?.ended && { title: fault.ended }),
           node: event.node,
           isSingular: true,
           isGradual: !fault?.freeze,

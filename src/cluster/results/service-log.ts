@@ -204,7 +204,7 @@ export class ServiceLog {
     if (nodes !== null) this.record({ type: 'fault', nodes });
     const find = (): Change[] => withNames(world.names, () => changesOf(this.conditions, event, world));
     const today = find();
-    const changes = withReleasedWording(find).map((one, i) => ({ ...one, title: today[i]!.text }));
+    const changes = withReleasedWording(find).map((one, i) => ({ ...one, title: today[i]!.title ?? today[i]!.text }));
     this.conditions = conditionsIn(world, this.conditions, event);
     if (changes.length > 0) this.recordAct(changes, world, event.type === 'crash' ? event.node : null);
   }

@@ -98,9 +98,9 @@ export function causeClause(cause: Cause, protocol: AnyProtocol, isCurrent = tru
     case 'no-leader':
       if (cause.frozen !== null && cause.rounds < FAILING_FROM)
         return `the leader, ${nameOf(cause.frozen)}, ${are(1)} frozen and not yet replaced`;
-      return cause.rounds < FAILING_FROM
-        ? `there ${are(1)} no leader`
-        : `no leader ${tense('has been', 'was')} elected in ${roundsText(cause, protocol)}`;
+      if (cause.rounds < FAILING_FROM) return `there ${are(1)} no leader`;
+      // Afterwards, the last of these rounds may have been won.
+      return `${tense('no leader has been elected in', 'the election went on for')} ${roundsText(cause, protocol)}`;
     case 'duel':
       return `${shortList(nodes)} ${tense('keep', 'kept')} overtaking each other`;
     case 'retry':

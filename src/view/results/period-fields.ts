@@ -104,7 +104,7 @@ export const ROW_FIELDS = {
         cell({ latency, asked, answered, rejected, refused }, { isByHand }) {
           if (isByHand) return NO_FIGURE;
           // The short wait of the one request that has not failed yet would make the row look fast.
-          if (rejected > 0 && answered === 0) return { text: 'no commit', tone: 'warn' };
+          if (rejected > 0 && answered === 0) return { text: 'only aborts', tone: 'warn' };
           if (refused > asked / 2 && answered === 0) return { text: 'no answer', tone: 'warn' };
           const median = latency?.median;
           return !median || (median.open && median.us === 0) ? NO_FIGURE : { text: estimateText(median) };

@@ -6,7 +6,7 @@ import { latencyText } from '#util/format.ts';
 import { momentTexts } from '#cluster/results/period-moments.ts';
 import { longestWait, namesText, ROW_FIELDS, type PeriodCell, type PeriodColumn } from './period-fields.ts';
 import { quorumWords } from './story/words.ts';
-import type { IslandRow, Period } from '#cluster/results/period.ts';
+import type { Fate, IslandRow, Period } from '#cluster/results/period.ts';
 
 export type { PeriodColumn };
 
@@ -70,7 +70,11 @@ function joined(a: IslandRow, b: IslandRow): IslandRow {
     // Where the figures of the causes differ, the note says what both lack.
     cause: a.cause?.kind === b.cause?.kind && a.cause?.nodes.length === b.cause?.nodes.length ? a.cause : null,
     chosen: { ...a.chosen, count: a.chosen.count + b.chosen.count },
-    blocked: { ...a.blocked, nodes: [...a.blocked.nodes, ...b.blocked.nodes] },
+    blocked: {
+      ...a.blocked,
+      nodes: [...a.blocked.nodes, ...b.blocked.nodes],
+      most: Math.max(a.blocked.most, b.blocked.most),
+    },
   };
 }
 
@@ -85,16 +89,21 @@ function islandText(row: IslandRow, { islands }: Period): string {
 
 /** Says what no column does. */
 function noteOf(row: IslandRow, { isByHand, violations }: Period, protocol: AnyProtocol): string {
-  const { nodes, down, quorum, answered, rejected, earlier, catchUps, blocked, cause } = row;
+  const { nodes, down, quorum, answered, rejected, earlier, catchUps, blocked, cause, fates } = row;
   const toldDown = cause?.kind === 'unreachable' && cause.state === 'down' ? cause.nodes : [];
   const caughtUp = catchUps.filter(({ learned, own, left }) => left === 0 && learned > own);
   const within = isByHand ? '' : ` in ${latencyText(Math.max(0, ...caughtUp.map(({ us }) => us)))}`;
+  const blockedFor = isByHand || blocked.most === 0 ? '' : ` for up to ${latencyText(blocked.most)}`;
+  const countOf = (fate: Fate): number => (fates.own[fate]?.count ?? 0) + (fates.others[fate]?.count ?? 0);
+  const [refused, inCrash] = [countOf('refused'), countOf('lost in a crash')];
   const [lost, whole] = [row.lost + earlier.lost, earlier.longest ?? 0];
   return [
     violations.length > 0 && 'a check failed in this period',
     !quorum && cause === null && (nodes.length === 0 ? 'no server' : quorumWords(protocol, row.isQuorumStated).none),
     down.some((node) => !toldDown.includes(node)) && `${shortList(down)} down`,
-    blocked.nodes.length > 0 && `${shortList(blocked.nodes)} blocked`,
+    blocked.nodes.length > 0 && `${shortList(blocked.nodes)} blocked${blockedFor}`,
+    refused > 0 && `${refused} refused`,
+    inCrash > 0 && `${inCrash} lost in a crash`,
     rejected > 0 && answered > 0 && !isByHand && `times omit ${rejected} aborted`,
     row.won > row.campaigns && faceOf(protocol).elections && 'the winning campaign began earlier',
     !isByHand && whole > (longestWait(row) ?? 0) && `one answered after ${latencyText(whole)}`,

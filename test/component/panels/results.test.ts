@@ -9,6 +9,8 @@ import ResultsPanel from '#renderer/panels/results/ResultsPanel.vue';
 import StoryPanel from '#renderer/panels/story/StoryPanel.vue';
 import { placeBands } from '#renderer/panels/timeline/bands.ts';
 import StageHeadline from '#renderer/stage/StageHeadline.vue';
+import { useWhy } from '#renderer/stores/why.ts';
+import { slotInFocus } from '#view/model/slots.ts';
 import { useFuture } from '#renderer/stores/time/future.ts';
 import { usePanes } from '#renderer/stores/panes.ts';
 import { usePeriods } from '#renderer/stores/periods.ts';
@@ -67,7 +69,7 @@ describe('Results', () => {
       writeFileSync(file, scenario);
       const { periods } = JSON.parse((await inProcess('run', file)).output.trim().split('\n').at(-1)!);
       const time = ({ latency, answered, aborts }) =>
-        aborts > 0 && answered === 0 ? 'no commit' : latency ? estimateText(latency.median) : '–';
+        aborts > 0 && answered === 0 ? 'only aborts' : latency ? estimateText(latency.median) : '–';
       expect(periods).toHaveLength(4);
       expect(texts('.act')).toEqual(periods.map(({ title }) => title));
       const isIdle = ({ quorum, longestWait }) => !quorum && longestWait === null;
@@ -304,6 +306,25 @@ describe('the periods of the story', () => {
       expect(logLines('.chapter:nth-child(2)')).toContain('blue is chosen');
     },
   );
+});
+
+it('Why? beside a violation asks about its slot, although a later one is chosen', SLOW, async () => {
+  const put = (client: number, server: number, seconds: number) =>
+    `{ at: ${seconds} s, type: request, node: c${client}, request: { type: operate, operation: put x = ${seconds}, server: n${server} } }`;
+  const on = await played(
+    `{ synod: 1, title: Test, protocol: multipaxos, mutant: quorum-of-one, nodes: 3, clients: 2, seed: 1,
+       config: { load: { sessions: 0 } }, commands: [
+       { at: 100 ms, type: request, node: n1, request: { type: campaign } },
+       { at: 3 s, type: partition, groups: [[n1, c1], [n2, n3, c2]] }, ${put(1, 1, 4)}, ${put(1, 1, 7)},
+       { at: 10 s, type: request, node: n2, request: { type: campaign } }, ${put(2, 2, 20)} ] }`,
+    22,
+  );
+  const world = on.run.world!;
+  expect([world.chosen.get(1)!.conflict !== null, slotInFocus(world, null)]).toEqual([true, 2]);
+  show(StageHeadline, { slotNumber: slotInFocus(world, null) });
+  await settled();
+  one('button', 'Why?').click();
+  expect(useWhy().question).toEqual({ type: 'slot', slot: 1 });
 });
 
 describe('the headline after a heal', () => {

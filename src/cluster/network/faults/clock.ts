@@ -30,6 +30,7 @@ export const clock: NodeFault = {
   active: ({ rate }) => rate !== 1,
   describe: (settings) =>
     `has a clock that runs at ${Math.round((settings.rate as number) * 1000) / 1000} times normal speed`,
+  ended: 'has a correct clock',
   apply(settings, conditions) {
     conditions.clockRate = settings.rate as number;
   },

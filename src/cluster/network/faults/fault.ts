@@ -121,6 +121,8 @@ export interface NodeFault extends FaultBase {
    * @param time formats a duration, given in µs
    */
   describe(settings: FaultSettings, time: (us: number) => string): string;
+  /** The phrase for the end of the fault, where `describe` would give a figure that reads like one. */
+  readonly ended?: string;
   apply(settings: FaultSettings, conditions: NodeConditions): void;
   /** Returns how long a one-off fault pauses the node after the command, µs. */
   freeze?(settings: FaultSettings): number;

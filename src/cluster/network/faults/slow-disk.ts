@@ -27,6 +27,7 @@ export const slowDisk: NodeFault = {
   ],
   active: ({ sync }) => (sync as number) > 0,
   describe: (settings, time) => `has a disk that takes ${time(settings.sync as number)} to sync`,
+  ended: 'has a fast disk',
   apply(settings, conditions) {
     conditions.diskDelay = settings.sync as number;
   },

@@ -214,9 +214,10 @@ function messageReasons({ protocol, trace, chosen }: ChoiceContext, decided: Sig
       to: same.map(({ to }) => to),
       kind: protocol.messages[kind]!.name,
     });
+    const last = same.reduce((best, flight) => (flight.sentSeq > best.sentSeq ? flight : best));
     reasons.push(
       reasonOf(
-        latestOf(same),
+        { seq: last.sentSeq, at: last.sentAt },
         text,
         same.flatMap(({ sentBy }) => sentBy ?? []),
         same,

@@ -16,6 +16,10 @@ it.each<[Timed[], string[]]>([
   [splits('1234|5', '12|34|5'), ['n5 cut off', 'n3 and n4 split off']],
   [slow([1, 2, 3], '3 s'), ['n1 n2 n3 slow, 3 s']],
   [slow([1, 2, 3, 4, 5], '3 s'), ['All links slow, 3 s']],
+  [
+    [2_000_000, 0].map((sync, i) => [3 + 5 * i, { type: 'fault', node: 3, fault: 'slow-disk', settings: { sync } }]),
+    ['n3 has a disk that takes 2 s to sync', 'n3 has a fast disk'],
+  ],
   [slow([1], '1 ms'), ['Latency 1 ms on the links of n1']],
   [[...splits('1|2345'), [3, { type: 'crash', node: 2 }]], ['n1 cut off; n2 crashed']],
 ])('a period is named by what moved: %#', (commands, titles) => {

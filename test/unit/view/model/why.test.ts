@@ -7,7 +7,7 @@ import { whyWaiting } from '#view/model/why/waiting.ts';
 import type { Command } from '#cluster/commands/commands.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import { DiagramLog } from '#view/picture/diagram/trace.ts';
-import { faceOf } from '#protocols/kits.ts';
+import { faceOf, protocolOf } from '#protocols/kits.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
 import { replayed, traced } from '#test/support/traced.ts';
 import { SLOW } from '#test/support/tiers.ts';
@@ -367,4 +367,15 @@ describe('with slow disks', () => {
       if (event.at > 0.8 * SECOND) late.take(event, null);
     expect(votesIn(late)).toEqual(votesIn(trace));
   });
+});
+
+it('a reason that tells a message is dated when the message was sent', () => {
+  const run = runOf(`{ synod: 1, title: Test, protocol: twophase, nodes: 3, network: { latency: 1 s }, until: 5 s,
+    config: { patience: 10 s }, commands: [{ at: 1 s, type: propose, node: n1, value: red }] }`);
+  const known = replayed(run.header, played(run));
+  const { reasons } = whyChosen({ ...known, protocol: protocolOf(run.header), chosen: known.world.chosen.get(1)! });
+  expect(reasons.filter(({ flights }) => flights.length > 0).map(({ text, at }) => [text, at])).toEqual([
+    ['n2 and n3 had sent yes to n1.', 2 * SECOND],
+    ['n1 had sent prepare to n2 and n3.', SECOND],
+  ]);
 });

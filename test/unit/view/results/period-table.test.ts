@@ -174,3 +174,18 @@ it('a handout has the table beside its picture', async () => {
   expect(text).toContain('<svg id="stage"');
   expect(text).toContain(resultsHtml(cluster.scheduler.header, periods));
 });
+
+it('the crash of a coordinator says how long it blocks, and which failure it caused', () => {
+  const { rows } = tableOf(
+    [
+      [1, propose(1, 'red')],
+      [1.2, propose(1, 'blue')],
+      [1.9, { type: 'crash', node: 1 }],
+    ],
+    { protocol: 'twophase', nodes: 3, network: { latency: '500 ms' }, until: '31.5 s' },
+  );
+  expect(rows).toMatchObject([
+    { Failed: '2', Notes: '1 refused; 1 lost in a crash' },
+    { Why: 'n1 down', Notes: 'n2 and n3 blocked for up to 30 s' },
+  ]);
+});

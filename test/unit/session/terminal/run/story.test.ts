@@ -78,7 +78,7 @@ until: 30 s`),
   expect(text).toContain('n2 and n3 were still blocked after 10 s, waiting for the outcome of red.');
   expect(text).toContain('n2 and n3 timed out and were blocked for 12.1 s, waiting for the outcome of red.');
   expect(text).toContain('n1 down; n2 and n3 blocked');
-  expect(text).toMatch(/0:20 all 0 0 1 1 no commit [\d.]+ s 1/);
+  expect(text).toMatch(/0:20 all 0 0 1 1 only aborts [\d.]+ s 1/);
   // Red's request was lost in the crash, and its transaction was aborted later.
   expect(text).toContain('operations: 0 answered, 1 waiting, 2 failed service aborts: 2 transactions');
 });
