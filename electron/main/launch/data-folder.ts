@@ -1,4 +1,5 @@
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -10,7 +11,7 @@ import {
 } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { ProcessIdentity } from '#util/process-identity.ts';
 import { removeFolder } from '#util/system/busy-files.ts';
 import { ranOnThisMachine } from '#util/system/machine.ts';
@@ -31,8 +32,19 @@ export function dataFolderProblem(folder: string): string {
   }
 }
 
+/** Not `recursive`, with which Node reports a read-only or full disk as a missing folder. */
+function makeFolder(folder: string): void {
+  const parent = dirname(folder);
+  if (parent !== folder && !existsSync(parent)) makeFolder(parent);
+  try {
+    mkdirSync(folder);
+  } catch (error) {
+    if (!existsSync(folder) || !statSync(folder).isDirectory()) throw error;
+  }
+}
+
 function tryWriting(folder: string): void {
-  mkdirSync(folder, { recursive: true });
+  makeFolder(folder);
   // Try a real write: root passes permission checks even on a read-only disk.
   const probe = mkdtempSync(join(folder, 'try-'));
   try {

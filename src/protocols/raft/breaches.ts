@@ -20,7 +20,7 @@ export const breaches: Face['breaches'] = {
     rule: 'a leader has every entry that was committed in an earlier term',
   },
   CommittedByMajority: {
-    headline: '{node} applied {slot}, which is not committed',
+    headline: '{node} applied {slot} before it was committed',
     rule: 'an entry is committed only once a majority has saved it, or a later one, in the leader’s own term',
   },
   Validity: {

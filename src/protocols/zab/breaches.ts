@@ -28,7 +28,7 @@ export const breaches: Face['breaches'] = {
   },
   CommittedHistory: { headline: '{node} lost committed {slot}', rule: 'a committed transaction is never removed' },
   CommittedByQuorum: {
-    headline: '{node} delivered {slot}, which is not committed',
+    headline: '{node} delivered {slot} before it was committed',
     rule: 'a transaction is committed only once a quorum has saved it',
   },
   OneLeaderPerEpoch: { headline: 'One epoch has two leaders', rule: 'an epoch has at most one leader' },

@@ -86,6 +86,14 @@ export function whyWaiting(known: WhyContext, slot: number): Explanation {
     });
     seekers.push(shown.node);
   }
+  // Of so old a slot, the world cannot tell whether it was decided.
+  if (slot <= world.forgottenUpTo && !world.chosen.has(slot))
+    return {
+      title: `What happened in ${slotWord(protocol)} ${slot}?`,
+      summary: say`It was so long ago that it is no longer kept here. Go back to that moment to see it.`,
+      reasons,
+      remedies: [],
+    };
   const title = `What does ${slotWord(protocol)} ${slot} wait for?`;
   const idle = face.isOpaque
     ? 'Synod cannot see what a program waits for.'

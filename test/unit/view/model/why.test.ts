@@ -379,3 +379,18 @@ it('a reason that tells a message is dated when the message was sent', () => {
     ['n1 had sent prepare to n2 and n3.', SECOND],
   ]);
 });
+
+it.each(['paxos', 'zab'])('a slot of %s that was decided long ago is not said to wait', SLOW, (protocol) => {
+  const load = protocol === 'zab' ? 'config: { load: { pause: 0 } }' : 'client: { enabled: true, interval: 20 ms }';
+  const run = runOf(
+    `{ synod: 1, title: Test, protocol: ${protocol}, nodes: 3, seed: 1, network: { latency: 2 ms }, ${load}, until: 15 s }`,
+  );
+  const known = { ...replayed(run.header, played(run)), protocol: protocolOf(run.header) };
+  expect(known.world.forgottenUpTo).toBeGreaterThan(3);
+  const { title, summary, reasons } = whyWaiting(known, 3);
+  expect([title, summary.text, reasons]).toEqual([
+    expect.stringMatching(/^What happened in \w+ 3\?$/),
+    expect.stringContaining('no longer kept here'),
+    [],
+  ]);
+});

@@ -1,4 +1,4 @@
-import {
+import fs, {
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -44,6 +44,13 @@ test('a data folder with any name is created, and an unusable one is reported wi
     expect(dataFolderProblem('/sys/synod')).toMatch(
       /^Synod keeps its data in \/sys\/synod, which cannot be written: .*\. .*--user-data-dir DIR$/,
     );
+});
+
+test('a data folder on a read-only disk is not called missing', () => {
+  const folder = scratch();
+  // As Node does.
+  replace(fs, 'mkdirSync', (_path, options) => refuse(options?.recursive ? 'ENOENT' : 'EROFS', 'mkdir'));
+  expect(dataFolderProblem(join(folder, 'new', 'data'))).toContain('that disk is read-only');
 });
 
 test.runIf(POSIX)('Chromium gets a subfolder while another machine locks the shared data folder', () => {
