@@ -13,33 +13,24 @@ import { groupBy } from '#util/group-by.ts';
 import { writtenIndex, type Scenario } from '../schema.ts';
 import type { LessonStep } from '../teaching/lesson-steps.ts';
 import { expandFaultShorthands, inUnits, isPlain, type Plain } from '../units.ts';
-
-type Path = readonly PropertyKey[];
-
-interface IdleFault {
-  readonly path: Path;
-  readonly message: string;
-  /** The warning is void if something outside the scenario, such as an option, turns on one of these faults. */
-  readonly unlessOn: readonly string[];
-}
+import {
+  CUT,
+  emptyCommands,
+  idleHeals,
+  mayCut,
+  mayPrecede,
+  type IdleFault,
+  type Path,
+  type PlacedCommand,
+} from './idle-commands.ts';
 
 /** One of a scenario's remarks that is about an idle fault. */
 export interface IdleRemark extends Pick<IdleFault, 'unlessOn'> {
   readonly remark: string;
 }
 
-interface PlacedCommand {
-  readonly command: Command;
-  readonly path: Path;
-  /** When it runs, µs; absent if a condition decides that. */
-  readonly at?: number;
-  /** It is the field `network`, where `loss: 0` describes the network and is not meant to end anything. */
-  readonly isSetUp?: boolean;
-}
-
 /** One fault that one command names. */
 interface Naming extends PlacedCommand {
-  readonly index: number;
   readonly fault: NodeFault | LinkFault;
   readonly settings: FaultSettings;
 }
@@ -48,19 +39,22 @@ const EXAMPLES: { readonly [unit: string]: number } = { share: 0.1, µs: 100_000
 
 /** @param network the field as the file has it */
 export function idleFaultsIn(scenario: Scenario, network: unknown, lesson: readonly LessonStep[] = []): IdleFault[] {
-  let cluster = { network: scenario.network, commands: commandsOf(scenario, network, []) };
+  let cluster = { start: scenario, commands: commandsOf(scenario, network, []) };
   const clusters = [cluster];
   for (const [index, { start, ...step }] of lesson.entries()) {
     if (start !== null && start !== scenario) {
       const own = scenario.steps![index]!.start?.network;
-      cluster = { network: start.network, commands: commandsOf(start, own, ['steps', index, 'start']) };
+      cluster = { start, commands: commandsOf(start, own, ['steps', index, 'start']) };
       clusters.push(cluster);
     }
     for (const [field, commands] of [['commands', step.commands] as const, ['do', step.moves] as const])
       for (const [i, command] of commands.entries())
         cluster.commands.push({ command, path: ['steps', index, field, step.writtenIndices[field][i]!] });
   }
-  const found = clusters.flatMap((one) => idleFaults(one.network, one.commands));
+  const found = clusters.flatMap(({ start, commands }) => {
+    const placed = commands.map((one, index) => ({ ...one, index }));
+    return [...idleFaults(start.network, placed), ...emptyCommands(placed), ...idleHeals(start, placed)];
+  });
   // A challenge's player may turn any fault on.
   return found.filter(({ unlessOn }) => scenario.challenge === undefined || unlessOn.length === 0);
 }
@@ -69,7 +63,7 @@ function picked(all: FaultSettings, given: FaultSettings): FaultSettings {
   return Object.fromEntries(Object.keys(given).map((field) => [field, all[field]!]));
 }
 
-function commandsOf(scenario: Scenario, network: unknown, place: Path): PlacedCommand[] {
+function commandsOf(scenario: Scenario, network: unknown, place: Path): Omit<PlacedCommand, 'index'>[] {
   const written = (isPlain(network) ? expandFaultShorthands(network) : {}) as NetworkSettings;
   const named = Object.entries(written).map(([name, own]) => [name, picked(scenario.network[name]!, own)]);
   return [
@@ -79,8 +73,8 @@ function commandsOf(scenario: Scenario, network: unknown, place: Path): PlacedCo
       at: 0,
       isSetUp: true,
     },
-    ...scenario.links.map((link, index): PlacedCommand => ({
-      command: { type: 'link', ...link },
+    ...scenario.links.map((link, index) => ({
+      command: { type: 'link' as const, ...link },
       path: [...place, 'links', index],
       at: 0,
     })),
@@ -133,18 +127,18 @@ export function remarksBeside(
 
 /** Returns the faults that these commands may have turned on. */
 export function faultsCausedBy(commands: readonly Command[]): string[] {
-  const causes = commands.flatMap((command, index) => namingsOf({ command, path: [] }, index)).filter(turnsOn);
-  return [...new Set(causes.map(({ fault }) => fault.name))];
+  const causes = commands.flatMap((command, index) => namingsOf({ command, path: [], index })).filter(turnsOn);
+  return [...new Set(causes.map(({ fault }) => fault.name)), ...(commands.some(mayCut) ? [CUT] : [])];
 }
 
-function namingsOf(placed: PlacedCommand, index: number): Naming[] {
+function namingsOf(placed: PlacedCommand): Naming[] {
   const { command } = placed;
   if (command.type === 'fault')
-    return [{ ...placed, index, fault: nodeFaultNamed(command.fault)!, settings: command.settings as FaultSettings }];
+    return [{ ...placed, fault: nodeFaultNamed(command.fault)!, settings: command.settings as FaultSettings }];
   if (command.type !== 'network' && command.type !== 'link') return [];
   return linkFaults.flatMap((fault) => {
     const settings = command.settings?.[fault.name] as FaultSettings | undefined;
-    return settings === undefined ? [] : { ...placed, index, fault, settings };
+    return settings === undefined ? [] : { ...placed, fault, settings };
   });
 }
 
@@ -164,11 +158,6 @@ function mayReach(cause: Naming, one: Naming): boolean {
   // Such settings last until the fault is turned on. So does a link's exception from the network's fault.
   if (!turnsOff(one) || (a.type === 'network' && b.type === 'link')) return true;
   return a.type === b.type && mayPrecede(cause, one);
-}
-
-function mayPrecede(a: Naming, b: Naming): boolean {
-  if (a.at === undefined || b.at === undefined) return a.at !== b.at || a.index < b.index;
-  return a.at < b.at || (a.at === b.at && a.index < b.index);
 }
 
 const mayBeSame = (a: NodeId, b: NodeId): boolean => a === b || isRole(a) || isRole(b);
@@ -205,12 +194,14 @@ function messageFor(one: Naming, mayBeOn: boolean): string {
     const ending = mayBeOn ? `. To end it, ${written(picked(defaultsOf(fault), on))}` : '';
     return `${fault.name} has no settings, so it does nothing. To cause it, add ${written(on)}${ending}`;
   }
-  const holder =
-    command.type !== 'fault'
-      ? `${command.type === 'link' ? 'these links do' : 'the network does'} not have it`
-      : `${isRole(command.node) ? 'no server has it' : `${nameOf(command.node)} does not have it`} then`;
+  const place =
+    command.type === 'fault'
+      ? `on ${isRole(command.node) ? 'every server' : nameOf(command.node)}`
+      : command.type === 'link'
+        ? 'on these links'
+        : 'in the network';
   const fields = listText(Object.keys(one.settings).map((field) => `"${field}"`));
   return turnsOff(one)
-    ? `these settings end ${fault.name}, but ${holder}, so they do nothing. To cause it, write ${written(on)}`
+    ? `does nothing, because ${fault.name} is already off ${place}. To cause it, write ${written(on)}`
     : `${fault.name} stays off with only ${fields}, so it does nothing. To cause it, write ${written({ ...on, ...one.settings })}`;
 }

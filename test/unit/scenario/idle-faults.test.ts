@@ -58,13 +58,13 @@ describe('settings that leave a fault off', () => {
   const mended = (ends: string) => `at: 2 s, type: link, ${ends}, settings: { loss: 0 % }`;
 
   it.each([
-    [[disk('at: 2 s', 'n1', '0 s')], 'n1 does not have it then'],
-    [[disk('at: 1 s', 'n2', '1 s'), disk('at: 2 s', 'n1', '0 s')], 'n1 does not have it then'],
-    [[disk('at: 3 s', 'n1', '1 s'), disk('at: 2 s', 'n1', '0 s')], 'n1 does not have it then'],
-    [[disk('at: 2 s', 'leader', '0 s')], 'no server has it then'],
-    [[disk('at: 2 s', '[n1, n2]', '0 s')], 'n1 does not have it then'],
-    [['at: 2 s, type: network, settings: { loss: 0 % }'], 'the network does not have it'],
-    [[lossy, mended('from: n2, to: n1')], 'these links do not have it'],
+    [[disk('at: 2 s', 'n1', '0 s')], 'slow-disk is already off on n1'],
+    [[disk('at: 1 s', 'n2', '1 s'), disk('at: 2 s', 'n1', '0 s')], 'slow-disk is already off on n1'],
+    [[disk('at: 3 s', 'n1', '1 s'), disk('at: 2 s', 'n1', '0 s')], 'slow-disk is already off on n1'],
+    [[disk('at: 2 s', 'leader', '0 s')], 'already off on every server'],
+    [[disk('at: 2 s', '[n1, n2]', '0 s')], 'slow-disk is already off on n1'],
+    [['at: 2 s, type: network, settings: { loss: 0 % }'], 'does nothing, because loss is already off in the network'],
+    [[lossy, mended('from: n2, to: n1')], 'already off on these links'],
     [['at: 2 s, type: network, settings: { flapping: { period: 2 s } }'], '"flapping: { down: 10 %, period: 2 s }"'],
   ])('get one warning where nothing has the fault: %j', (commands, words) => {
     expect(remarksOn(...commands)).toEqual([expect.stringContaining(words)]);
@@ -95,7 +95,9 @@ describe('in other kinds of file', () => {
   it('a lesson keeps its faults from step to step, until a new cluster starts', () => {
     const step = (sync: string, more = '') => `  - { say: Look., ${more} do: [{ ${disk('', 'n1', sync).slice(2)} }] }`;
     const { remarks } = read(['steps:', step('1 s'), step('0 s'), step('0 s', 'start: { nodes: 5 },')].join('\n'));
-    expect(remarks).toEqual([expect.stringContaining('line 8: steps[2].do[0].fault these settings end slow-disk')]);
+    expect(remarks).toEqual([
+      expect.stringContaining('line 8: steps[2].do[0].fault does nothing, because slow-disk is already off'),
+    ]);
   });
 
   it('a comparison may end a fault that only one cluster has', () => {
@@ -110,7 +112,7 @@ describe('in other kinds of file', () => {
   it('a sweep may end the fault that it varies', () => {
     const warnings = (vary: string) =>
       sweepIn(file(`${heal}\nsweep: { vary: { ${vary} } }`), 'a.yaml', {}).warnings.filter((one) =>
-        one.includes('end loss'),
+        one.includes('loss is already off'),
       );
     expect(warnings('jitter: [1 ms, 2 ms]')).toHaveLength(1);
     expect(warnings('loss: [0 %, 5 %]')).toEqual([]);

@@ -98,8 +98,19 @@ it('a stepped cluster warns about ending a fault only if it has never had it', a
     for (const sync of syncs) cluster.command({ ...slow, type: 'fault', settings: { sync } });
     return cluster.result().warnings;
   };
-  expect(await warningsAfter('0 s')).toEqual([expect.stringContaining('n1 does not have it')]);
+  expect(await warningsAfter('0 s')).toEqual([expect.stringContaining('already off on n1')]);
   expect(await warningsAfter('1 s', '0 s')).toEqual([]);
+});
+
+it('a stepped cluster warns about ending a partition only if it has never had one', async () => {
+  const warningsAfter = async (...partitions: string[][][]) => {
+    const cluster = await startCluster({ ...base, nodes: 3, commands: [] });
+    for (const groups of partitions) cluster.command({ type: 'partition', groups });
+    return cluster.result().warnings;
+  };
+  const whole = [['n1', 'n2', 'n3']];
+  expect(await warningsAfter(whole)).toEqual([expect.stringContaining('has only one group')]);
+  expect(await warningsAfter([['n1'], ['n2', 'n3']], whole)).toEqual([]);
 });
 
 it('a stepped cluster warns about the commands that it is given, and takes their values into account', async () => {
@@ -213,9 +224,10 @@ describe('a never', () => {
     expect([lines[1], lines.at(-1)]).toMatchObject([{ type: 'problem', detail }, { warnings: [detail] }]);
   });
 
-  it('no story has a bare time or a forewarning', () => {
+  it('no story has a bare time, an idle command or a forewarning', () => {
     const stories = storyNames.map((name) => parseScenario(libraryText(name), name));
     expect(stories.flatMap(({ remarks }) => remarks).filter((remark) => /without a unit/.test(remark))).toEqual([]);
+    expect(stories.flatMap(({ idleFaults = [] }) => idleFaults)).toEqual([]);
     expect(stories.flatMap((story) => warningsBeforeRun(story.expect))).toEqual([]);
   });
 });
