@@ -183,7 +183,7 @@ watch(
     if (bar === undefined) return;
     pointing.point(bar);
     if (!ready) return;
-    const told = failure.value!.clash?.length ? failure.value!.clash : partial.value!.order;
+    const told = failure.value!.clash?.length ? pictureView.leadingIn(failure.value!) : partial.value!.order;
     const before = told.slice(-3).flatMap((index) => props.picture!.bars[index] ?? []);
     viewport.centre(bar, Math.min(bar.from, ...before.map(({ from }) => from)));
   },

@@ -1,12 +1,12 @@
 import type { LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
 import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
 import type { ClientHistory } from '#cluster/checks/linearizability/history.ts';
-import { countOf, failureText, verdictText } from '#cluster/checks/linearizability/sentences.ts';
+import { callText, countOf, failureText, verdictText } from '#cluster/checks/linearizability/sentences.ts';
 import { drawPicture } from './draw.ts';
 import { layOut, placeOrder, type HistoryPicture } from './layout.ts';
 import type { Shape } from '../picture/shapes.ts';
 import { lightInk, svgOf } from '../picture/svg.ts';
-import { fullHeight, markedIn, NAMES, type HistoryDrawing, type PictureView } from './view.ts';
+import { fullHeight, leadingIn, markedIn, NAMES, type HistoryDrawing, type PictureView } from './view.ts';
 
 /** A longer history shows only this many operations: the latest, or those around a violation. */
 const CALLS_DRAWN = 400;
@@ -26,11 +26,14 @@ export function historySvg(
   const failure = verdict.type === 'violation' ? verdict.failure : null;
   const partial = failure?.longest[0] ?? null;
   const shown = verdict.type === 'linearizable' ? verdict.order : (partial?.order ?? null);
-  const { from, to, drawn } = drawnRange(picture, partial?.blocked ?? null);
+  const leading = failure === null ? [] : leadingIn(failure);
+  const { from, to, drawn } = drawnRange(picture, partial?.blocked ?? null, leading);
   const view = viewOf(picture, from, to);
   const texts = [
     verdictText(verdict),
     ...(partial === null ? [] : [failureText(history.calls, partial)]),
+    // A bar may be too short for its label, or lie before the part that is drawn.
+    ...leading.map((index) => `It clashes with ${callText(history.calls[index]!)}`),
     ...(drawn === history.calls.length ? [] : [`${countOf(drawn, 'operation')} of ${history.calls.length}`]),
   ];
   const shapes = drawPicture({
@@ -63,13 +66,14 @@ function caption(texts: readonly string[], { width, height }: PictureView, faile
 function drawnRange(
   { bars, from, to }: HistoryPicture,
   blocked: number | null,
+  clash: readonly number[],
 ): { readonly from: number; readonly to: number; readonly drawn: number } {
   if (bars.length <= CALLS_DRAWN) return { from, to, drawn: bars.length };
   const sorted = [...bars].sort((a, b) => a.from - b.from);
-  const last =
-    blocked === null
-      ? sorted.length
-      : Math.min(sorted.length, sorted.findIndex(({ index }) => index === blocked) + CALLS_DRAWN / 4);
+  const place = blocked === null ? sorted.length : sorted.findIndex(({ index }) => index === blocked);
+  // Later operations make room for the earlier ones that explain the wrong reply.
+  const first = sorted.findIndex(({ index }, at) => at > place - CALLS_DRAWN && clash.includes(index));
+  const last = Math.min(sorted.length, place + CALLS_DRAWN / 4, first < 0 ? Infinity : first + CALLS_DRAWN);
   const part = sorted.slice(Math.max(0, last - CALLS_DRAWN), last);
   return { from: part[0]!.from, to: sorted[last]?.from ?? to, drawn: part.length };
 }

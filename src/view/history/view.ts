@@ -1,4 +1,4 @@
-import type { LinearizabilityFailure } from '#cluster/checks/linearizability/check.ts';
+import { CLASH_SHOWN, type LinearizabilityFailure } from '#cluster/checks/linearizability/check.ts';
 import type { PlacedOrder, HistoryPicture } from './layout.ts';
 
 export interface PictureView {
@@ -53,6 +53,11 @@ export function laneAt(picture: HistoryPicture, { scroll, laneHeight }: PictureV
   const head = headHeight(picture);
   const lane = Math.floor((y - head + scroll) / laneHeight);
   return y < head || lane >= picture.lanes.length ? -1 : lane;
+}
+
+/** The operations that best explain the wrong reply, which should be in sight with it. */
+export function leadingIn({ clash = [] }: LinearizabilityFailure): readonly number[] {
+  return clash.slice(0, CLASH_SHOWN);
 }
 
 /** The wrong reply, and the operations that stand out with it: those that it clashes with. */

@@ -19,6 +19,9 @@ export const STATES_DEFAULT = 200_000;
  */
 const STATES_TO_EXPLAIN = 10_000;
 
+/** So many operations at the start of a `clash` matter most. Texts and pictures show them. */
+export const CLASH_SHOWN = 8;
+
 /** A valid order of some operations, and the operation that cannot follow it. */
 export interface PartialOrder {
   /** Indices into the history. */

@@ -3,6 +3,8 @@ import { groupBy } from '#util/group-by.ts';
 import { checkHistorySteps, type HistoryCheckOptions } from './check.ts';
 import type { Call, ClientHistory } from './history.ts';
 import { withInitial } from './initial.ts';
+import { valueOf } from './sources.ts';
+import { spellerOf } from './spelling.ts';
 
 /** Each trial is a whole search. */
 const TRIALS_MAX = 3;
@@ -40,26 +42,25 @@ export function* initialHints(
   ];
 }
 
-/** By key, the first value that was read. One that no concurrent write explains is preferred. */
+/**
+ * By key, the first value that was read and that nothing writes. If something does, even without effect or on another
+ * key, the read more likely shows a fault of the service.
+ */
 function firstValues(calls: readonly Call[]): Map<string, string> {
+  const [written, spell] = [new Set(calls.map(valueOf)), spellerOf(calls)];
+  const isWritten = (value: string): boolean => written.has(value) || (value !== '' && spell(value) !== null);
   const firsts = new Map<string, string>();
   for (const [key, own] of groupBy(calls, ({ operation }) => ('key' in operation ? operation.key : ''))) {
-    const writtenAt = new Map<string, number>();
-    let overwrittenAt = Infinity;
-    for (const { operation, result, invoked, returned } of own) {
-      const hasWritten = result?.type === 'done' || (result?.type === 'swapped' && result.swapped);
-      if (!('value' in operation) || (result !== null && !hasWritten)) continue;
-      if (operation.type === 'put') overwrittenAt = Math.min(overwrittenAt, returned);
-      writtenAt.set(operation.value, Math.min(invoked, writtenAt.get(operation.value) ?? Infinity));
-    }
+    const overwrittenAt = own
+      .filter(({ operation, result }) => operation.type === 'put' && result?.type === 'done')
+      .reduce((first, { returned }) => Math.min(first, returned), Infinity);
     const seen = own
       .filter(({ invoked }) => invoked <= overwrittenAt)
       .flatMap(({ result, returned }) =>
         result !== null && 'value' in result ? { value: result.value, returned } : [],
       )
       .sort((a, b) => a.returned - b.returned);
-    const first = seen.find(({ value, returned }) => value === null || returned < (writtenAt.get(value) ?? Infinity));
-    const value = (first ?? seen[0])?.value ?? null;
+    const value = seen.find((one) => one.value === null || !isWritten(one.value))?.value ?? null;
     if (value !== null) firsts.set(key, value);
   }
   return firsts;

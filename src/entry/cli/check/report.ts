@@ -1,5 +1,9 @@
 import { incidentLines } from '#cluster/checks/incident/incident.ts';
-import type { LinearizabilityFailure, LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
+import {
+  CLASH_SHOWN,
+  type LinearizabilityFailure,
+  type LinearizabilityVerdict,
+} from '#cluster/checks/linearizability/check.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import { tookNoEffect } from '#cluster/checks/linearizability/model.ts';
 import { describeResult } from '#protocols/log-service/operation.ts';
@@ -8,9 +12,6 @@ import { optionOf, megabytes, type CheckedHistory } from '#session/terminal/chec
 
 /** A longer order is left to `--json`. */
 const WHOLE_ORDER_MAX = 20;
-/** Only so many operations at the end of a list are printed. */
-const SHOWN = 8;
-const FEW = 4;
 
 export function checkText({
   history: { calls },
@@ -68,13 +69,10 @@ function failureLines(calls: readonly Call[], failure: LinearizabilityFailure): 
       : `  The first wrong reply, ${among}:`,
     listed(blocked),
   ];
-  // Many operations without an answer would hide the few that matter.
-  const answered = clash.filter((index) => calls[index]!.result !== null);
-  const shown = (clash.length > FEW && answered.length > 0 ? answered : clash).slice(-SHOWN);
+  const shown = clash.slice(0, CLASH_SHOWN);
   if (clash.length > 0) lines.push('  It clashes with:', ...shown.map(listed));
   else lines.push('  It is wrong by itself: no other operation could have led to that answer.');
-  if (clash.length > shown.length)
-    lines.push(`    and ${clash.length - shown.length} more, which are earlier or have no answer`);
+  if (clash.length > shown.length) lines.push(`    and ${clash.length - shown.length} more, which --json lists`);
   const would = `it would be answered ${describeResult(answer)}`;
   if (tookNoEffect(calls[blocked]!)) lines.push('  Earlier replies show that it took effect.');
   else if (order.length === 0) lines.push(`  As the first operation, ${would}.`);

@@ -16,6 +16,8 @@ const KINDS = {
   registers: { types: ['get', 'get', 'put', 'put', 'cas'], keys: ['x'] },
   'several keys': { types: ['get', 'get', 'put', 'cas'], keys: ['x', 'y'] },
   appends: { types: ['get', 'get', 'append', 'append', 'append', 'put', 'cas'], keys: ['x', 'x', 'x', 'y'] },
+  'appends alone': { types: ['get', 'get', 'append', 'append', 'append'], keys: ['x'] },
+  'distinct appends': { types: ['get', 'get', 'append', 'append', 'append', 'append', 'put'], keys: ['x'] },
   transactions: { types: ['get', 'get', 'put', 'begin', 'write', 'commit'], keys: ['x', 'y'] },
   'several transactions': {
     types: ['get', 'get', 'cas', 'begin', 'begin', 'write', 'write', 'write', 'commit', 'commit', 'abort'],
@@ -28,11 +30,26 @@ function drawHistory(seed: number, kind: keyof typeof KINDS): ClientHistory {
   const [random, service, { types, keys }] = [createRandom(seed), createService(), KINDS[kind]];
   const value = () => nextItem(random, ['a', 'b', 'c']);
   const isSeveral = kind === 'several transactions';
+  /** Loses, repeats or moves one letter. */
+  const garbled = (text: string): ObservedResult => {
+    const [letters, place] = [text.split(''), () => nextInteger(random, 0, text.length)];
+    const from = place();
+    const rest = letters.toSpliced(from, nextInteger(random, 0, 1));
+    return {
+      type: 'value',
+      value: rest.toSpliced(place(), 0, nextItem(random, ['', text[from] ?? ''])).join('') || null,
+    };
+  };
   const calls = Array.from({ length: nextInteger(random, 3, 7) + (isSeveral ? 2 : 0) }, (_, session): Call => {
     const operation = {
       type: isSeveral && session === 0 ? 'begin' : nextItem<string>(random, types),
       key: nextItem<string>(random, keys),
-      value: value(),
+      value:
+        kind === 'distinct appends'
+          ? 'abcdefg'[session]
+          : kind === 'appends alone'
+            ? nextItem(random, ['a', 'b', 'ab'])
+            : value(),
       expected: nextItem(random, [null, value()]),
       transaction: isSeveral ? nextItem(random, [1, 1, 2, 3]) : 1,
     };
@@ -51,7 +68,8 @@ function drawHistory(seed: number, kind: keyof typeof KINDS): ClientHistory {
     const answer = applyToModel(service, call);
     const chance = nextFloat(random);
     const isBlind = chance > 0.6 && answer.type === 'swapped' && !answer.swapped;
-    const given: ObservedResult = isBlind ? { type: 'not-swapped' } : answer;
+    const isGarbled = kind.includes('appends') && answer.type === 'value' && chance > 0.75;
+    const given: ObservedResult = isBlind ? { type: 'not-swapped' } : isGarbled ? garbled(answer.value ?? '') : answer;
     const result = chance < 0.12 ? null : chance < 0.22 ? ({ type: 'did-not-happen', why: '' } as const) : given;
     const invoked = session + nextInteger(random, 0, isSeveral ? 3 : 7);
     const returned = result === null ? Infinity : invoked + nextItem(random, [0, 1, 1, 2, 6]);
@@ -112,9 +130,16 @@ it.each(Object.keys(KINDS) as (keyof typeof KINDS)[])(
         .map(asThen)
         .filter((call) => call.operation.type === 'begin' && call.result?.type !== 'did-not-happen')
         .map((call) => ({ ...call, client: 'c9', result: null, returned: Infinity }));
-      const rest = [...clash.map(asThen), ...strangers];
-      expect(isLinearizableByBruteForce([...rest, calls[blocked]!]), `seed ${seed}`).toBe(false);
-      expect(isLinearizableByBruteForce([...rest, pending]), `seed ${seed}`).toBe(true);
+      // The appends that are not listed may have taken effect or not.
+      const unlisted = [...calls.keys()]
+        .filter((index) => ![...clash, blocked].includes(index) && calls[index]!.invoked <= calls[blocked]!.returned)
+        .map(asThen)
+        .filter((call) => call.operation.type === 'append' && call.result?.type !== 'did-not-happen');
+      const selections = unlisted.reduce<Call[][]>((sets, call) => sets.flatMap((set) => [set, [...set, call]]), [[]]);
+      const fitsWith = (last: Call) =>
+        selections.some((some) => isLinearizableByBruteForce([...clash.map(asThen), ...strangers, ...some, last]));
+      expect(fitsWith(calls[blocked]!), `seed ${seed}`).toBe(false);
+      expect(fitsWith(pending), `seed ${seed}`).toBe(true);
       const plain = checkHistory(history);
       violations++;
       clashes += Number(clash.length > 0);

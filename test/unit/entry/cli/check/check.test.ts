@@ -126,6 +126,13 @@ describe('synod check', () => {
     expect(printed).toMatch(/^30 operations .*\nLinearizable: one order explains every answer .* --json lists it\.\n$/);
   });
 
+  it('synod check lists the unanswered commit that a read has seen in part', async () => {
+    const writes = 'c1 1-2 begin: #1; c1 3-4 write x = a in #1: done; c1 5-6 write y = b in #1: done';
+    const { printed } = await checked(noted(`${writes}; c1 7- commit #1; c2 8-9 get x: a; c2 10-11 get y: nothing`));
+    expect(printed).toContain('    c1  commit #1: no answer, from 7 on\n');
+    expect(printed).not.toContain(' more');
+  });
+
   it('synod check names the operation that cannot be linearized', async () => {
     const stale = noted('c1 1-2 put x = 1: done; c1 3-4 put x = 2: done; c2 5-6 get x: 1');
     const { code, printed } = await checked(stale);
