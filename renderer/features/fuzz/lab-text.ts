@@ -3,6 +3,7 @@ import { failedChecksText } from '#features/search/finding-text.ts';
 import { requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
 import type { RunSize } from '#features/search/job.ts';
 import { coverageText as reachedText } from '#features/fuzz/test/coverage.ts';
+import { reportLists } from '#features/fuzz/test/report.ts';
 import { faceOf, protocolNamed } from '#protocols/kits.ts';
 import { capital, latencyText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
@@ -70,16 +71,12 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
     const hasFailed = test?.stages.some(({ state }) => state === 'failed');
     return { tone: 'plain', title: hasFailed ? 'Shrinking the finding' : 'No violation so far', text: '' };
   }
-  const { verdict, words, reached, unchecked, warnings } = test;
-  const lists = [
-    { title: 'Warnings', items: warnings },
-    { title: 'Not checked', items: unchecked },
-  ];
+  const { verdict, words, reached } = test;
   return {
     tone: verdict === 'passed' ? 'ok' : verdict === 'incomplete' ? 'warn' : 'danger',
     title: words!.outcome,
     text: [capital(words!.reason), reached && reachedText(reached)].filter(Boolean).join('\n'),
-    lists: lists.filter(({ items }) => items.length > 0),
+    lists: reportLists(test).reverse(),
   };
 }
 

@@ -68,6 +68,8 @@ export interface ExecutedRun {
   readonly isPlayed?: boolean;
   /** Whether the run was stopped because its proposers never wait. */
   readonly isRunaway?: boolean;
+  /** Names the messages, if the run was stopped without a verdict because there were too many. */
+  readonly flood?: string;
   /** What the program printed that is not a valid message. */
   readonly warnings?: readonly string[];
 }

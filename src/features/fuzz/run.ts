@@ -27,6 +27,8 @@ export interface FuzzRun {
   };
   /** Set if the header's script is a trace, which is played By hand and owes no answer. */
   readonly trace?: { readonly name: string };
+  /** Set if a program's run is not healed, but ends at its first decision or at `until`. */
+  readonly endsAtDecision?: boolean;
   /** Replaces an expensive `aim` when the shrinker tries other seeds. */
   readonly cheaperAim?: (cluster: InlineCluster) => Driver;
   /** Lets no message between a program's servers overtake another. @default false */

@@ -148,7 +148,7 @@ export const verdicts: RuleTable = {
     {
       rule: 'every kind of request must succeed in the trial',
       edit: [
-        'violation ?? (timing === null ? unservedKind(historyOf(executed.events()).calls) : null)',
+        'violation ?? (showsKinds ? unservedKind(historyOf(executed.events()).calls) : null)',
         'violation ?? null',
       ],
       test: [

@@ -67,6 +67,12 @@ export const RETRY_AT_NACK: Edit = [ON_NACK, `${ON_NACK} this.propose(this.wante
 export const BACKOFF_AT_NACK: Edit = [ON_NACK, `${ON_NACK} this.setTimer('retry', 1 + 20 * this.random());`];
 export const STRICT_ACCEPTOR: Edit = [ON_ACCEPT, `${ON_ACCEPT}compare(ballot, this.promised) === 0 || `];
 
+/** The helper labels no message with such a type. */
+export const UNLABELLED: Edit[] = ['prepare', 'promise', 'accept', 'accepted', 'nack'].flatMap((type) => [
+  [`type: '${type}'`, `type: 'my_${type}'`],
+  [`on_${type}(`, `on_my_${type}(`],
+]);
+
 export const WITHOUT_RETRY: Edit = ['this.propose(this.wanted);', ''];
 
 export function decreePrograms(edits: readonly Edit[], file = 'decree.mjs'): JobPrograms {

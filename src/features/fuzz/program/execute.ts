@@ -6,6 +6,7 @@ import { RunawayWatch } from '#cluster/checks/incident/runaway.ts';
 import type { InlineOptions } from '#cluster/inline/inline.ts';
 import { lateAgreement, lateLastEntry } from '../judge/agreement.ts';
 import { DecisionWatch } from '../judge/decisions.ts';
+import { floodText, FloodWatch } from '../judge/flood.ts';
 import { JudgedRun } from '../judge/judged-run.ts';
 import {
   briefWait,
@@ -35,6 +36,7 @@ const STEPS_MAX = 100_000;
 const HEALING_GAP_US = 1000;
 const TURNS_PER_YIELD = 50;
 const CLIENTLESS_SLICE_US = 1_000_000;
+const DECISION_SLICE_US = 20_000;
 
 type Outcome = Pick<ExecutedRun, 'live' | 'healedAt' | 'recovery' | 'isPlayed'>;
 
@@ -48,14 +50,24 @@ export function* executingProgram(fuzzed: FuzzRun, options: InlineOptions): Gene
       outcome = { ...outcome, recovery: 'needed' };
     }
   }
-  return { ...run.judged(), ...run.decisions?.outcome(), ...outcome, isRunaway: run.isRunaway };
+  const flood = outcome.live === null && run.floodFrom !== null && floodText(run.events(), run.floodFrom);
+  return {
+    ...run.judged(),
+    ...run.decisions?.outcome(),
+    ...outcome,
+    isRunaway: run.isRunaway,
+    ...(flood && { flood }),
+  };
 }
 
 class LockStepRun extends JudgedRun {
   /** Takes the place of the clients, if there are none. */
   readonly decisions: DecisionWatch | null;
   isRunaway = false;
+  /** Set once the run has no steps left, or would have none before a verdict: the first event that is to blame. */
+  floodFrom: number | null = null;
   private readonly runaway: RunawayWatch;
+  private readonly floods: FloodWatch;
   private readonly fuzzed: FuzzRun;
 
   constructor(fuzzed: FuzzRun, options: InlineOptions) {
@@ -63,6 +75,7 @@ class LockStepRun extends JudgedRun {
     this.fuzzed = fuzzed;
     this.decisions = fuzzed.header.clients === 0 ? new DecisionWatch(this) : null;
     this.runaway = RunawayWatch.of(this.cluster.scheduler.log);
+    this.floods = new FloodWatch(this.cluster.scheduler.log);
   }
 
   *closingAfter<T>(steps: Generator<void, T>): Generator<void, T> {
@@ -77,6 +90,7 @@ class LockStepRun extends JudgedRun {
     const { cluster, fuzzed } = this;
     const { script = [] } = fuzzed.header;
     if (fuzzed.trace) return yield* this.tracing();
+    if (fuzzed.endsAtDecision) return { live: yield* this.deciding() };
     if (fuzzed.aim && !(yield* this.steered(fuzzed.aim(cluster)))) return { live: null };
     const healedAt = fuzzed.aim
       ? cluster.now + HEALING_GAP_US
@@ -99,13 +113,28 @@ class LockStepRun extends JudgedRun {
     return true;
   }
 
+  override heal(): void {
+    super.heal();
+    this.floods.start();
+  }
+
   protected override mark(at: number): void {
     super.mark(at);
+    this.floodFrom ??= this.places.length >= STEPS_MAX ? 0 : this.floods.hopelessFrom(STEPS_MAX / PATIENCE.us);
     const { found } = this.runaway;
     if (found === null || this.found !== null) return;
     this.isRunaway = true;
-    // A trace delivers in strict turns, which can prolong a duel that any real network would end.
-    if (!this.fuzzed.trace) this.report({ check: LIVENESS, ...found });
+    // Strict turns and a constant latency can prolong a duel that any real network would end.
+    if (!this.fuzzed.trace && !this.fuzzed.endsAtDecision) this.report({ check: LIVENESS, ...found });
+  }
+
+  /** Returns whether a value is decided in time. */
+  private *deciding(): Generator<void, boolean> {
+    while (this.cluster.now < this.fuzzed.until && (yield* this.advance(DECISION_SLICE_US))) {
+      const { answered, firstSuccessAt } = this.decisions!.outcome();
+      if (firstSuccessAt > 0 || answered.answered > 0) return true;
+    }
+    return false;
   }
 
   private *tracing(): Generator<void, Outcome> {
@@ -160,8 +189,8 @@ class LockStepRun extends JudgedRun {
 
   /** Steps until `limit` (µs). @returns whether the run may continue */
   private stepUntil(limit: number): boolean {
-    const { cluster, places } = this;
-    while (this.found === null && !this.isRunaway && places.length < STEPS_MAX) {
+    const { cluster } = this;
+    while (this.found === null && !this.isRunaway && this.floodFrom === null) {
       const stop = this.fuzzed.keepsOrder ? Math.min(limit, keepOrder(cluster)) : limit;
       if (cluster.runNextSlice(stop)) this.mark(cluster.scheduler.log.at);
       else if (stop === limit) return true;

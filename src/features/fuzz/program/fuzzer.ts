@@ -42,7 +42,7 @@ export class ProgramFuzzer {
     this.programs = programs;
   }
 
-  /** Ends at the first finding. @throws Refusal if the program is not deterministic. */
+  /** Ends at the first finding. @throws Refusal if the program is not deterministic, or floods a healthy network. */
   *job(request: FuzzRequest): Job {
     const { runs, seed: first } = request;
     const tally = new FuzzTally(request);
@@ -69,6 +69,7 @@ export class ProgramFuzzer {
       const fuzzed = trialRun(request);
       const executed = yield* this.executingTrial(fuzzed);
       if (executed.violation !== null) return { fuzzed, executed };
+      if (executed.flood) throw new Refusal(`even a run without faults reached no verdict. ${executed.flood}`);
       this.timing = timingOf(executed);
     }
     // This takes as long as several runs, so it waits for the first seed that needs it.
@@ -86,6 +87,7 @@ export class ProgramFuzzer {
       const hint = (yield* this.proposesByItself(fuzzed, executed)) ? `\n${NO_STORE}` : '';
       return { ...executed, violation: { ...violation, text: violation.text + hint } };
     }
+    if (executed.flood) return executed;
     const again = yield* this.executing(fuzzed, 'reused', false);
     if (answersIn(again) !== answersIn(executed)) throw new NotDeterministic(NOT_REPEATED);
     return executed;

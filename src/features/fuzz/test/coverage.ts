@@ -3,6 +3,7 @@ import { NO_COVERAGE, type Coverage } from '#protocols/program/checks/facts.ts';
 import { plural } from '#util/plural.ts';
 import { OPAQUE_TRAFFIC } from '../program/timing.ts';
 import { doubts, type Recovery } from '../judge/doubts.ts';
+import { gap, limit, type Omission } from './report.ts';
 import type { RoundResult } from './test.ts';
 
 export class CoverageTally {
@@ -22,21 +23,28 @@ export class CoverageTally {
     if (recovery && hasFaults) recoveries.set(recovery, (recoveries.get(recovery) ?? 0) + 1);
   }
 
-  notChecked(): string[] {
+  notChecked(): Omission[] {
     const { longestLog, snapshots } = this.total;
     const lines = Object.entries(doubts).flatMap(([name, why]) => {
       const rounds = this.recoveries.get(name as Recovery);
       // The first round of a stage has only that stage's faults.
       if (rounds === undefined || (name === 'faults' && rounds === 1 && this.recoveries.has('recovered'))) return [];
-      return `In ${plural(rounds, 'round')}, Synod could not tell whether every server recovered: ${why}.`;
+      // The first two follow from the faults that the user chose.
+      const isGap = name !== 'faults' && name !== 'disk' && !this.recoveries.has('recovered');
+      return {
+        text: `In ${plural(rounds, 'round')}, Synod could not tell whether every server recovered: ${why}.`,
+        isGap,
+      };
     });
     if (longestLog === 0)
-      lines.push('The length of the logs and any snapshots are unknown: the program reported no log.');
+      lines.push(limit('The length of the logs and any snapshots are unknown: the program reported no log.'));
     else if (snapshots === 0)
       lines.push(
-        `No snapshot was seen, in logs up to index ${longestLog}. If the program takes any, take them sooner and report them.`,
+        limit(
+          `No snapshot was seen, in logs up to index ${longestLog}. If the program takes any, take them sooner and report them.`,
+        ),
       );
-    return this.isOpaque ? [OPAQUE_TRAFFIC, ...lines] : lines;
+    return this.isOpaque ? [gap(OPAQUE_TRAFFIC), ...lines] : lines;
   }
 }
 

@@ -9,6 +9,7 @@ import { FUZZ_PLAN_DEFAULT, type FuzzRequest } from '../job.ts';
 import { unservedKind } from '../judge/service.ts';
 import { until, ALIVE, factsOf, findingAsIs } from './round.ts';
 import { TRACES } from './stages.ts';
+import { steadyContests } from './steady-contest.ts';
 import { tracesRound } from './traces.ts';
 import type { RoundResult, TestClock, TestRound } from './test.ts';
 
@@ -50,11 +51,18 @@ export function* lockStepRound(
       recovery: executed.recovery,
       sort: executed.sort!,
     };
-    const { violation } = executed;
-    if (violation !== null && timing !== null) {
+    const { violation, flood } = executed;
+    const steady =
+      round.hasSteadyContests && violation === null
+        ? yield* until(steadyContests(fuzzer, round.request), () => clock.now() >= deadline)
+        : {};
+    if (steady === null) return { state: 'late' };
+    if (steady.warning) facts.warnings = [steady.warning, ...facts.warnings];
+    const failing = violation === null ? steady.failing : { fuzzed, executed, violation };
+    if (failing && timing !== null) {
       const end = Math.min(deadline, clock.now() + SHRINKING_MS);
       yield* fuzzer.reporting(
-        { fuzzed, executed, violation },
+        failing,
         request,
         request.seed,
         () => ALIVE,
@@ -62,12 +70,15 @@ export function* lockStepRound(
       );
       return { state: 'failed', ...facts };
     }
-    const failure = violation ?? (timing === null ? unservedKind(historyOf(executed.events()).calls) : null);
+    // A flood can keep a program from serving at all, but not from serving one kind of operation.
+    const showsKinds = timing === null && (!flood || facts.operations.succeeded > 0);
+    const failure = violation ?? (showsKinds ? unservedKind(historyOf(executed.events()).calls) : null);
     if (failure !== null) {
       if (violation === null) yield findingAsIs(executed, failure, request.seed);
       else yield* fuzzer.concluding({ fuzzed, executed, violation }, request.seed, () => ALIVE);
       return { state: 'failed', ...facts };
     }
+    if (flood) return { state: 'undecided', flood, ...facts };
     const measured =
       timing ?? (yield* until(fuzzer.measuring(request, timingOf(executed)), () => clock.now() >= deadline));
     if (measured === null) return { state: 'late' };
@@ -84,7 +95,7 @@ export function* lockStepRound(
 function* servingEveryKind(fuzzer: ProgramFuzzer, trial: FuzzRun): Generator<void, ExecutedRun> {
   let executed = yield* fuzzer.executingTrial(trial);
   for (const length of LONGER_US) {
-    if (executed.violation !== null || executed.unserved!.length === 0) break;
+    if (executed.violation !== null || executed.flood || executed.unserved!.length === 0) break;
     executed = yield* fuzzer.executing({ ...trial, until: executed.firstSuccessAt! + length }, 'reused', false);
   }
   return executed;

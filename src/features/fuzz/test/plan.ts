@@ -3,7 +3,7 @@ import { mix } from '#util/random.ts';
 import type { MeasuredTiming } from '../program/timing.ts';
 import { programFaults } from '../program/target.ts';
 import type { JobResult, JobUpdate } from '#features/search/job.ts';
-import { RESTARTS, TRACES } from './stages.ts';
+import { RESTARTS, ROUNDS_NEEDED, TRACES } from './stages.ts';
 import { TestTally, type StageTally } from './tally.ts';
 import type { RoundResult, TestRequest, TestRound } from './test.ts';
 import type { LabProgress } from '../job.ts';
@@ -14,6 +14,8 @@ const STARTING_SHARE = { 'lock-step': 0.95, 'wall-clock': 0.8 };
 const SPARE_ROUNDS = 3;
 /** A wall-clock test may take this many times its seconds for the rounds that a pass needs, which cannot be hurried. */
 const OVERTIME = 2;
+/** So many floods among the rounds that every pass needs end the test. A chatty program may have one now and then. */
+const FLOODS_MAX = 3;
 
 const isOwing = ({ passed, started, needed }: StageTally): boolean =>
   passed < needed && started < needed + SPARE_ROUNDS;
@@ -30,7 +32,9 @@ export class TestPlan {
   private handedOut = 0;
   private index = 0;
   private timing: MeasuredTiming | null = null;
+  /** The round that ends the test. */
   private failing: TestRound | null = null;
+  private readonly floods: TestRound[] = [];
 
   /** @param now the `TestClock`'s time */
   constructor(request: TestRequest, now: () => number) {
@@ -64,6 +68,8 @@ export class TestPlan {
     const own = stage.faults.length > 0 ? stage.faults : mixed;
     const allowed = isLockStep ? mixed : [own[stage.started % own.length]];
     const command = stage.command ?? request.program.command;
+    // Every pass has this round, and a mistake that is found sooner is told without a word about duels.
+    const hasSteadyContests = isLockStep && request.program.instances && this.roundsBegun + 1 === ROUNDS_NEEDED.least;
     const round: TestRound = {
       type: 'test-round',
       request: { ...request, program: { ...request.program, command } },
@@ -71,6 +77,7 @@ export class TestPlan {
       seed: mix(request.seed, this.index - Number(stages[0]!.name === TRACES), stage.started) >>> 0,
       number: stage.started++,
       faults: programFaults.filter((fault) => allowed.includes(fault)),
+      ...(hasSteadyContests && { hasSteadyContests }),
       timing,
       // Each round that a pass still needs gets its share of the stage's time.
       faultEnd: this.now() + (this.endOf(this.index) - this.now()) / Math.max(1, stage.needed - stage.passed),
@@ -98,6 +105,7 @@ export class TestPlan {
     this.tally.coverage.add(result, round.faults.length > 0);
     if (this.matters(round)) this.tally.add(stage, round.faults, result);
     if (this.matters(round) && result.state === 'differs') this.failing = round;
+    if (result.flood) this.noteFlood(round);
     return [this.update()];
   }
 
@@ -116,8 +124,23 @@ export class TestPlan {
   }
 
   result(): JobResult & { readonly progress: LabProgress } {
-    const test = this.tally.report(null, this.running.size > 0);
+    const test = this.tally.report(null, this.running.size > 0 && !this.tally.isFlooded);
     return { progress: { done: 1, counts: [], test }, complete: test.verdict !== 'incomplete', sometimes: [] };
+  }
+
+  private get roundsBegun(): number {
+    return this.stages.reduce((sum, { name, started }) => sum + (name === TRACES ? 0 : started), 0);
+  }
+
+  /** A flood is costly, and more rounds would only repeat it. The first round, without faults, is proof enough. */
+  private noteFlood(round: TestRound): void {
+    const placeOf = (one: TestRound): number => this.places.get(one)!;
+    if (placeOf(round) < ROUNDS_NEEDED.least) this.floods.push(round);
+    const last = round.timing === null ? round : this.floods.sort((a, b) => placeOf(a) - placeOf(b))[FLOODS_MAX - 1];
+    if (last === undefined || !this.matters(last)) return;
+    this.failing = last;
+    this.tally.failure = null;
+    this.tally.isFlooded = true;
   }
 
   /** Of several failing rounds the earliest counts, however fast each thread is. */
@@ -129,7 +152,7 @@ export class TestPlan {
     const { name, started, running, phaseRounds } = this.stages[index]!;
     if (name === TRACES) return started === 0;
     const { runs, mode } = this.request;
-    const begun = this.stages.reduce((sum, stage) => sum + (stage.name === TRACES ? 0 : stage.started), 0);
+    const begun = this.roundsBegun;
     if (begun >= (runs ?? Infinity)) return false;
     const isBrief = this.tally.aimsAtPhases && index < this.stages.length - 1 && phaseRounds !== undefined;
     const later = mode === 'lock-step' ? 0 : this.stages.slice(index + 1).reduce((sum, { needed }) => sum + needed, 0);

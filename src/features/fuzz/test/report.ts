@@ -36,8 +36,28 @@ export interface TestReport {
   readonly parts?: readonly PartReport[];
   /** Summed over all rounds; absent if the program did not start. */
   readonly reached?: Coverage;
+  /** Every omission. The gaps are among the `warnings` too. */
   readonly unchecked: readonly string[];
   readonly warnings: readonly string[];
+}
+
+/** Something that a test did not check. */
+export interface Omission {
+  readonly text: string;
+  /** A gap applies to this program and these options, and fails `--strict`. Any other is a limit of the test. */
+  readonly isGap: boolean;
+}
+
+export const gap = (text: string): Omission => ({ text, isGap: true });
+export const limit = (text: string): Omission => ({ text, isGap: false });
+
+/** The lists to show, with each sentence in one of them. All but the first fail `--strict`. */
+export function reportLists({ unchecked, warnings }: Pick<TestReport, 'unchecked' | 'warnings'>) {
+  return [
+    { title: 'Limits of this test', items: unchecked.filter((text) => !warnings.includes(text)) },
+    { title: 'Not checked', items: unchecked.filter((text) => warnings.includes(text)) },
+    { title: 'Warnings', items: warnings.filter((text) => !unchecked.includes(text)) },
+  ].filter(({ items }) => items.length > 0);
 }
 
 export function verdictWords(outcome: string, reason: string): Pick<TestReport, 'text' | 'words'> {

@@ -1,7 +1,13 @@
 /** Adds up the rounds of a test, and words its report. */
 import { PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
 import { firstFailure } from '#protocols/program/journal.ts';
-import { missingLabels, programSort, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
+import {
+  missingLabels,
+  owedChecks,
+  programSort,
+  uncheckedChecks,
+  type ProgramSort,
+} from '#protocols/program/checks/unchecked.ts';
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
 import { hasClients, programFaults, requestNoun, usualFaults, type ProgramFault } from '../program/target.ts';
@@ -20,7 +26,16 @@ import {
   wallClockFaults,
   type TestStage,
 } from './stages.ts';
-import { verdictWords, type StageReport, type TestReport, type TestVerdict, type TraceReport } from './report.ts';
+import {
+  gap,
+  limit,
+  verdictWords,
+  type Omission,
+  type StageReport,
+  type TestReport,
+  type TestVerdict,
+  type TraceReport,
+} from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';
 
 const WARNINGS_MAX = 3;
@@ -71,6 +86,9 @@ export class TestTally {
   aimsAtPhases: boolean;
   /** The rounds that have ended with a verdict on safety. The traces are not among them. */
   rounds = 0;
+  /** Whether the test was ended because the program sends too many messages. */
+  isFlooded = false;
+  private flood = '';
   private traces: readonly TraceReport[] | undefined;
   private readonly isStore: boolean;
   private sort: ProgramSort;
@@ -111,6 +129,7 @@ export class TestTally {
     if (stage.name !== TRACES && (state === 'passed' || state === 'undecided')) this.rounds++;
     if (state === 'passed') for (const fault of faults) this.tried.add(fault);
     if (state === 'undecided') this.undecided++;
+    this.flood ||= result.flood ?? '';
     if (state === 'differs') this.failure = { stage, text };
     else stage.doubt ||= text;
     stage.invoked += operations?.invoked ?? 0;
@@ -136,14 +155,15 @@ export class TestTally {
         : verdict === 'passed'
           ? 'Passed'
           : 'Incomplete';
+    const omissions = this.failure === null ? this.notChecked() : [];
     const report = {
       verdict,
       ...(verdict === null ? { text: '' } : verdictWords(outcome, this.reasonFor(verdict, stages, isCancelled))),
       stages,
       ...(this.traces && { traces: this.traces }),
       reached: this.coverage.total,
-      unchecked: this.failure === null ? this.notChecked() : [],
-      warnings: [...this.warnings],
+      unchecked: omissions.map(({ text }) => text),
+      warnings: [...this.warnings, ...omissions.flatMap(({ text, isGap }) => (isGap ? text : []))],
     };
     return this.lab?.completed(report, this.failure?.finding) ?? report;
   }
@@ -234,7 +254,9 @@ export class TestTally {
 
   private verdictOf(stages: readonly StageReport[], isCancelled: boolean): TestVerdict {
     if (this.failure === null)
-      return !isCancelled && stages.every(isFine) && this.rounds >= this.roundsNeeded ? 'passed' : 'incomplete';
+      return !this.isFlooded && !isCancelled && stages.every(isFine) && this.rounds >= this.roundsNeeded
+        ? 'passed'
+        : 'incomplete';
     const check = this.failure.finding?.violation.check;
     if (check === undefined) return 'not-deterministic';
     if (check === LIVENESS || check === RECOVERY) return 'no-service';
@@ -243,6 +265,8 @@ export class TestTally {
 
   private reasonFor(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
     const texts = this.isStore ? verdictTexts : clientlessTexts;
+    if (verdict === 'incomplete' && !isCancelled && this.flood)
+      return `no violation was found, but ${this.isFlooded ? 'the test was stopped early' : 'too few rounds reached a verdict'}.\n${this.flood}`;
     if (verdict === 'incomplete' && !isCancelled)
       return stages.every(isFine) || (this.request.runs ?? Infinity) < this.roundsNeeded
         ? `no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}.`
@@ -264,31 +288,38 @@ export class TestTally {
     return `${texts[verdict]} ${needsRestart ? `${ONLY_RESTARTS} ${advice}` : text}`.trim();
   }
 
-  private notChecked(): string[] {
-    const { mode } = this.request;
+  private notChecked(): Omission[] {
+    const { mode, program } = this.request;
     const possible: readonly ProgramFault[] = mode === 'lock-step' ? programFaults : wallClockFaults;
-    const { rounds } = this;
+    const { rounds, undecided, flood, sort } = this;
+    const checked = [...this.checked];
+    // A lab's reports come from Synod's own adapter.
+    const owed = this.lab ? [] : owedChecks(checked, sort, program);
     const unplayed = this.tracesThat('not played');
     const untried = possible.filter((fault) => !this.tried.has(fault));
-    return [
-      // Without a round, nothing shows what the program fails to report.
-      ...(rounds > 0 ? uncheckedReports([...this.checked], this.sort) : []),
-      ...(unplayed.length > 0
-        ? [
-            `These traces were not played to their end: ${unplayed.join(', ')}. ${this.missingLabels ? NOT_LABELLED : NOT_PLAYED}`,
-          ]
-        : []),
+    // The verdict of a test that was stopped has this text already.
+    const hint = flood && !this.isFlooded ? ` ${flood}` : '';
+    const omissions = [
+      // Without a whole round, nothing shows what the program fails to report.
+      ...(rounds > (flood ? undecided : 0) ? uncheckedChecks(checked, sort) : []).map(({ name, text }) => ({
+        text,
+        isGap: owed.includes(name),
+      })),
+      unplayed.length > 0 && {
+        text: `These traces were not played to their end: ${unplayed.join(', ')}. ${this.missingLabels ? NOT_LABELLED : NOT_PLAYED}`,
+        isGap: this.missingLabels !== null || this.tracesThat('passed').length === 0,
+      },
       ...(this.isStore ? this.coverage.notChecked() : []),
-      ...(untried.length > 0 ? [`These faults were not tried: ${untried.join(', ')}.`] : []),
-      ...(this.request.program.transport ? ['Over TCP, no message overtook another on its link.'] : []),
-      ...(mode === 'wall-clock' ? ['Aimed faults, clock faults and unsynced writes need a lock-step program.'] : []),
-      ...(rounds < FEW_ROUNDS[mode] && rounds >= this.roundsNeeded
-        ? [`The test had only ${plural(rounds, 'round')}. Many bugs need more: allow more ${this.lacking}.`]
-        : []),
-      ...(this.undecided > 0
-        ? [`In ${plural(this.undecided, 'round')}, a check reached its limit without a verdict.`]
-        : []),
+      untried.length > 0 && limit(`These faults were not tried: ${untried.join(', ')}.`),
+      program.transport && limit('Over TCP, no message overtook another on its link.'),
+      mode === 'wall-clock' && limit('Aimed faults, clock faults and unsynced writes need a lock-step program.'),
+      rounds < FEW_ROUNDS[mode] &&
+        rounds >= this.roundsNeeded &&
+        !flood &&
+        limit(`The test had only ${plural(rounds, 'round')}. Many bugs need more: allow more ${this.lacking}.`),
+      undecided > 0 && gap(`In ${plural(undecided, 'round')}, a check reached its limit without a verdict.${hint}`),
     ];
+    return omissions.filter((one) => typeof one === 'object');
   }
 }
 

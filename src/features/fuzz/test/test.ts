@@ -33,6 +33,8 @@ export interface TestRound {
   /** Counts the stage's rounds from 0. */
   readonly number: number;
   readonly faults: readonly ProgramFault[];
+  /** Set in the one round that also plays the contests on a steady network. */
+  readonly hasSteadyContests?: true;
   /** Null in the first round, which measures it. */
   readonly timing: MeasuredTiming | null;
   /** The time by which a wall-clock round's fault should end, and the end of the test, by the `TestClock`. */
@@ -44,6 +46,8 @@ export interface RoundResult {
   /** `undecided`: a check reached its limit. `late`: the test's time ran out. `differs`: it is not deterministic. */
   readonly state: 'passed' | 'failed' | 'undecided' | 'late' | 'differs';
   readonly text?: string;
+  /** Why an undecided round was stopped, if the program sent too many messages. */
+  readonly flood?: string;
   readonly timing?: MeasuredTiming;
   readonly coverage?: Coverage;
   readonly recovery?: Recovery | undefined;

@@ -56,12 +56,34 @@ export function checksOfSort(sort: ProgramSort): readonly { readonly name: Repor
   return sort === 'store' ? reportChecks : [...(sort === 'decides' ? decisionChecks : reportChecks), ...labelChecks];
 }
 
-/** Returns a sentence for each check that is not among those that the reports allowed. */
-export function uncheckedReports(checked: readonly string[], sort: ProgramSort = 'store'): string[] {
+/** Returns each check that is not among those that the reports allowed, with a sentence that says why. */
+export function uncheckedChecks(checked: readonly string[], sort: ProgramSort): { name: ReportCheck; text: string }[] {
   const isPaxos = sort === 'paxos' || labelChecks.some(({ name }) => checked.includes(name));
   const ofStore = isPaxos ? [...reportChecks.filter(({ lack }) => lack === NO_COMMIT), ...labelChecks] : reportChecks;
   const expected = sort === 'decides' ? [...decisionChecks, ...labelChecks] : ofStore;
-  return expected.flatMap(({ name, lack }) => (checked.includes(name) ? [] : `${name} was not checked: ${lack}.`));
+  return expected.flatMap(({ name, lack }) =>
+    checked.includes(name) ? [] : { name, text: `${name} was not checked: ${lack}.` },
+  );
+}
+
+export function uncheckedReports(checked: readonly string[], sort: ProgramSort = 'store'): string[] {
+  return uncheckedChecks(checked, sort).map(({ text }) => text);
+}
+
+const RAFT_CHECKS: readonly ReportCheck[] = ['LogMatching', 'LeaderCompleteness', 'TermNeverFalls'];
+
+/** Returns the checks that apply to a program, as far as its reports and labels show what it is. */
+export function owedChecks(
+  checked: readonly string[],
+  sort: ProgramSort,
+  { instances }: Parameters<typeof programSort>[0],
+): ReportCheck[] {
+  const all = checksOfSort(sort).map(({ name }) => name);
+  // Nobody asks a program that proposes by itself for a value.
+  if (sort === 'decides') return all.filter((name) => name !== 'Validity' || instances !== 0);
+  // A register has no log, and learns nothing.
+  if (sort === 'paxos') return labelChecks.map(({ name }) => name).filter((name) => name !== 'LearnedChosen');
+  return RAFT_CHECKS.some((name) => checked.includes(name)) ? all : ['Agreement', 'Durability'];
 }
 
 const MEANING_EXAMPLE = 'if body["type"] == "ask": return {"type": "prepare", "ballot": body["n"]}';

@@ -21,7 +21,10 @@ it('the verdict of a test has a title and a reason, and lists apart what was not
   expect(shownAfter(1)).toMatchObject({
     title: 'Incomplete',
     text: expect.stringMatching(/^No violation was found.*Allow more seconds\.$/),
-    lists: [{ title: 'Not checked', items: expect.arrayContaining([expect.stringContaining('needs the label')]) }],
+    lists: [
+      { title: 'Not checked', items: expect.arrayContaining([expect.stringContaining('needs the label')]) },
+      { title: 'Limits of this test', items: [expect.stringContaining('faults were not tried')] },
+    ],
   });
   expect(shownAfter(1, true).title).toBe('Interrupted');
 });

@@ -1,5 +1,5 @@
 import { coverageText } from '#features/fuzz/test/coverage.ts';
-import type { StageReport, TestReport } from '#features/fuzz/test/report.ts';
+import { reportLists, type StageReport, type TestReport } from '#features/fuzz/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
 import { plural } from '#util/plural.ts';
 import type { SavedFinding } from '../finding-files.ts';
@@ -9,6 +9,7 @@ import { clearProgress, showProgress } from '#session/terminal/jobs/run.ts';
 import { warn, write } from '#session/terminal/output.ts';
 import type { ParsedTestOptions } from './definition.ts';
 import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
+import { noticesInto } from '#features/programs/cli/launch.ts';
 import { printedNotices } from '#features/programs/cli/notices.ts';
 import type { TestListener } from './stages.ts';
 import type { LabProgress } from '../../job.ts';
@@ -17,7 +18,9 @@ const indented = (lines: readonly string[]): string => lines.join('\n').replaceA
 
 /** Prints each stage of a test as soon as it has ended, and then the verdict. */
 export class TestPrinter implements TestListener {
-  readonly notices = printedNotices;
+  /** The warnings from before the first round, such as those of a build. */
+  readonly #warned: string[] = [];
+  readonly notices = noticesInto(this.#warned, printedNotices);
   readonly findingNotices = findingNotices;
   readonly #options: ParsedTestOptions;
   readonly #begun = performance.now();
@@ -54,8 +57,7 @@ export class TestPrinter implements TestListener {
       const others = warnings.filter((warning) => !explanation.includes(warning));
       const parts = [
         report.reached && coverageText(report.reached),
-        unchecked.length > 0 && `Not checked:\n${indented(unchecked)}`,
-        others.length > 0 && `Warnings:\n${indented(others)}`,
+        ...reportLists({ unchecked, warnings: others }).map(({ title, items }) => `${title}:\n${indented(items)}`),
         explanation.replaceAll('\n', '\n  '),
         saved && followUpText(saved).trimEnd(),
         text,
@@ -80,7 +82,8 @@ export class TestPrinter implements TestListener {
     const { program, seed } = this.#options;
     const finding = saved && findingSummary(saved);
     const seconds = rounded((performance.now() - this.#begun) / 1000);
-    return { type: 'summary', ...report, finding, program: { ...program, mode: this.#mode }, seed, seconds };
+    const warnings = [...this.#warned, ...report.warnings];
+    return { type: 'summary', ...report, warnings, finding, program: { ...program, mode: this.#mode }, seed, seconds };
   }
 }
 

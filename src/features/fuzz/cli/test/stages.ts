@@ -126,7 +126,8 @@ async function runStages(
   // Only the window shows the words apart.
   const { words: _words, ...report } = outcome.progress.test!;
   // A finding that new processes did not repeat shows only that the program is not deterministic.
-  const finding = report.verdict === 'not-deterministic' ? null : files.latest;
+  // If floods ended the test, a later round's finding would depend on the number of threads.
+  const finding = report.verdict === 'not-deterministic' || report.verdict === 'incomplete' ? null : files.latest;
   end(report, finding && (await files.save(finding)));
   return signal.aborted && !outcome.complete ? EXIT_INTERRUPTED : exitCodes[report.verdict!];
 }

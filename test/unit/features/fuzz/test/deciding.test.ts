@@ -36,6 +36,7 @@ describe.each(sample(Object.entries(decreeStyles), 0))('the test of a deciding p
     expect(report.stages[0]).toMatchObject({ name: 'classic traces', state: 'passed' });
     expect(report.stages[1]!.text).toMatch(/^2 rounds, (\d+) of \1 proposals answered$/);
     expect(report.unchecked.join()).not.toMatch(/not checked|log|limit/);
+    expect(report.warnings).toEqual([]);
   });
 });
 

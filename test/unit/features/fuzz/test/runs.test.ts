@@ -18,7 +18,13 @@ const resultOf = ({ stage }: TestRound): RoundResult =>
     : { state: 'passed', timing, commands: ['cut', 'packet', 'crash'] };
 
 /** Of the rounds that run at once, the latest ends first. */
-function played(changes: Partial<TestRequest>, roundMs: number, threads = 1, failing: Record<number, string> = {}) {
+function played(
+  changes: Partial<TestRequest>,
+  roundMs: number,
+  threads = 1,
+  failing: Record<number, string> = {},
+  floods: readonly number[] = [],
+) {
   let now = 0;
   const plan = new TestPlan({ ...REQUEST, ...changes }, () => now);
   const [all, running]: [TestRound[], TestRound[]] = [[], []];
@@ -29,7 +35,10 @@ function played(changes: Partial<TestRequest>, roundMs: number, threads = 1, fai
     now += roundMs;
     const check = failing[all.indexOf(round)];
     if (check) plan.take(round, { type: 'finding', finding: { violation: { check } } as Finding });
-    plan.end(round, check ? { state: 'failed' } : resultOf(round));
+    const result: RoundResult = floods.includes(all.indexOf(round))
+      ? { state: 'undecided', flood: 'A flood.' }
+      : resultOf(round);
+    plan.end(round, check ? { state: 'failed' } : result);
   }
   return {
     ...plan.result().progress.test!,
@@ -59,6 +68,24 @@ it.each<[Partial<TestRequest>, number, string]>([
   [{ runs: 100 }, 1000, 'in 59 rounds, but a pass needs 100. Allow more seconds.'],
 ])('too few rounds are incomplete: %j at %i ms each', (changes, roundMs, text) => {
   expect(played(changes, roundMs)).toMatchObject({ verdict: 'incomplete', text: expect.stringContaining(text) });
+});
+
+describe.each([1, 4])('floods on %i threads', (threads) => {
+  const STOPPED = { verdict: 'incomplete', text: expect.stringMatching(/^Incomplete: .*stopped early\.\nA flood\.$/) };
+
+  it('end the test at once in the first round', () => {
+    expect(played({ runs: 30 }, 1, threads, {}, [1])).toMatchObject({ ...STOPPED, seeds: { length: 2 } });
+  });
+
+  it('end it at the third, whatever a later round finds', () => {
+    expect(played({ runs: 30 }, 1, threads, { 13: 'Agreement' }, [10, 11, 12])).toMatchObject(STOPPED);
+    expect(played({ runs: 30 }, 1, threads, { 11: 'Agreement' }, [9, 10, 12]).verdict).toBe('violation');
+  });
+
+  it('only warn if they are rare', () => {
+    const { verdict, warnings } = played({ runs: 30 }, 1, threads, {}, [10, 15, 25]);
+    expect([verdict, warnings.at(-1)]).toEqual(['passed', expect.stringMatching(/^In 3 rounds.*A flood\.$/)]);
+  });
 });
 
 it('enough rounds pass without a number of runs', () => {

@@ -16,6 +16,7 @@ import {
   LATE_PROMISE,
   RETRY_AT_NACK,
   STRICT_ACCEPTOR,
+  UNLABELLED,
   wrongChoices,
 } from '#test/support/programs/decree-edits.ts';
 import type { Edit } from '#test/support/programs/program-bugs.ts';
@@ -24,11 +25,6 @@ import { SLOW } from '#test/support/tiers.ts';
 
 const ONE = { instances: 1 };
 const COMMONEST = new Map(wrongChoices).get('the commonest value')!;
-/** The helper labels no message with such a type. */
-const UNLABELLED: Edit[] = ['prepare', 'promise', 'accept', 'accepted', 'nack'].flatMap((type) => [
-  [`type: '${type}'`, `type: 'my_${type}'`],
-  [`on_${type}(`, `on_my_${type}(`],
-]);
 const BUSY: Edit[] = [
   ['propose(value) {', 'propose(value) { if (!this.wanted) this.begin(value); }\nbegin(value) {'],
   ['this.propose(this.wanted)', 'this.begin(this.wanted)'],
@@ -109,6 +105,7 @@ describe('the traces of a test', SLOW, () => {
     expect([report.stages[0]!.state, report.verdict]).toEqual(['skipped', 'passed']);
     expect(report.unchecked.join()).toContain('not played to their end: promise-not-saved');
     expect(report.unchecked.join()).not.toContain('another way');
+    expect(report.warnings.join()).toMatch(/^PromiseKept was not checked.*LearnedChosen.*not played to their end/);
     expect(report.text).toMatch(
       /^Passed.*\nNone of the five rules.*\n.*meaning\(body\).*\n.*return \{"type": "prepare"/,
     );
