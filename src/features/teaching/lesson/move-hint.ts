@@ -1,7 +1,7 @@
 /** Tells a learner who has not finished an action what they did, and what to do: `You crashed n2. Crash n5.` */
 import type { Command } from '#cluster/commands/commands.ts';
 import { nodesAt } from '#cluster/network/link-ends.ts';
-import { normalise, type Groups } from '#cluster/network/topology.ts';
+import { normalise, sameGroups, type Groups } from '#cluster/network/topology.ts';
 import { listText, nodeList } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
@@ -48,11 +48,10 @@ type Phrase = readonly [verb: keyof typeof PAST, object: string];
  */
 export function moveHint(made: readonly Command[], missing: readonly Command[], islands: Groups): string {
   const layouts = [islands, ...made.flatMap((one) => (one.type === 'partition' ? [normalise(one.groups)] : []))];
-  const now = layouts.at(-1)!;
   const last = made.at(-1)!;
-  const did = last.type === 'partition' ? movedText(layouts.at(-2)!, now) : pastText(phraseOf(last));
-  const orders = missing.flatMap((move) => {
-    if (move.type === 'partition') return islandOrders(now, move.groups, islands);
+  const did = last.type === 'partition' ? regroupedText(layouts.at(-2)!, layouts.at(-1)!) : pastText(phraseOf(last));
+  const orders = missing.map((move) => {
+    if (move.type === 'partition') return islandsOrder(normalise(move.groups));
     const phrase = phraseOf(move);
     // The same words would ask for what the learner has just done. Only the details differ.
     return `${capital(phrase.join(' '))}${pastText(phrase) === did ? ' in the way that the step says' : ''}.`;
@@ -62,40 +61,20 @@ export function moveHint(made: readonly Command[], missing: readonly Command[], 
 
 const pastText = ([verb, object]: Phrase): string => `${PAST[verb]} ${object}`;
 
-function movedText(before: Groups, after: Groups): string {
-  const moved = regrouping(before, after).flatMap(({ movers }) => movers);
-  return moved.length === 0 ? 'left the islands as they were' : `moved ${nodeList(moved.sort((a, b) => a - b))}`;
+/** Names no node, because a partition does not tell which one was dragged. */
+function regroupedText(before: Groups, after: Groups): string {
+  return sameGroups(before, after) ? 'left the islands as they were' : 'changed the islands';
 }
 
-function islandOrders(now: Groups, wanted: Groups, start: Groups): string[] {
-  if (wanted.length === 1) return ['Heal the network.'];
-  // Of two equal groups, the one that the learner has left alone stays.
-  const isAsAtStart = (island: Groups[number]) => Number(start.some((one) => one.join() === island.join()));
-  const ordered = now.toSorted((a, b) => isAsAtStart(b) - isAsAtStart(a));
-  return regrouping(ordered, wanted).flatMap(({ stayer, movers }) => {
-    if (movers.length === 0) return [];
-    if (stayer === undefined)
-      return `Move ${nodeList(movers)} ${movers.length === 1 ? 'to its own island' : 'together to a new island'}.`;
-    const isBack = start.some((island) => [stayer, ...movers].every((node) => island.includes(node)));
-    return `Move ${nodeList(movers)} ${isBack ? 'back ' : ''}to the island of ${nameOf(stayer)}.`;
-  });
-}
-
-/** For each new island: the nodes that must move there, and one that is there already. The largest groups stay. */
-function regrouping(from: Groups, to: Groups): { stayer: NodeId | undefined; movers: NodeId[] }[] {
-  const overlaps = to
-    .flatMap((target) =>
-      from.map((source) => ({ source, target, nodes: target.filter((one) => source.includes(one)) })),
-    )
-    .filter(({ nodes }) => nodes.length > 0)
-    .sort((a, b) => b.nodes.length - a.nodes.length);
-  const staying: typeof overlaps = [];
-  for (const one of overlaps)
-    if (!staying.some(({ source, target }) => source === one.source || target === one.target)) staying.push(one);
-  return to.map((island) => {
-    const stayers = staying.find(({ target }) => target === island)?.nodes ?? [];
-    return { stayer: stayers[0], movers: island.filter((node) => !stayers.includes(node)) };
-  });
+/** Tells the wanted islands. Several moves lead to them, and the step's text may have named any. */
+function islandsOrder(wanted: Groups): string {
+  if (wanted.length === 1) return 'Heal the network.';
+  const alone = wanted.filter(({ length }) => length === 1).flat();
+  const places = wanted
+    .filter(({ length }) => length > 1)
+    .map((island, index) => `${nodeList(island)} on ${index === 0 ? 'one island' : 'another'}`);
+  if (alone.length > 0) places.push(`${nodeList(alone)} ${alone.length > 1 ? 'each ' : ''}on its own island`);
+  return `Put ${places.join(', and ')}.`;
 }
 
 function phraseOf(move: Move): Phrase {

@@ -6,6 +6,7 @@ const split = (...groups: number[][]): Command => ({ type: 'partition', groups }
 const crash = (node: number): Command => ({ type: 'crash', node, point: 'now' });
 
 const ISOLATE = 'do: [{ type: partition, groups: [[n1, n2, n3, n4], [n5]] }]';
+const PUT_APART = 'Put n1, n2, n3 and n4 on one island, and n5 on its own island.';
 const APART = 'commands: [{ type: partition, groups: [[n1, n2, n3, n4], [n5]] }]';
 
 async function learnerAt(step: string, fields = 'protocol: paxos'): Promise<Learner> {
@@ -15,19 +16,30 @@ async function learnerAt(step: string, fields = 'protocol: paxos'): Promise<Lear
 }
 
 it.each<[hint: string, step: string, made: Command[], fields?: string]>([
-  ['You moved n2. Move n2 back to the island of n1. Move n5 to its own island.', ISOLATE, [split([1, 3, 4, 5], [2])]],
-  ['You moved n2. Move n5 to its own island.', ISOLATE, [split([1, 3, 4, 5], [2]), split([1, 2, 3, 4, 5])]],
+  [`You changed the islands. ${PUT_APART}`, ISOLATE, [split([1, 3, 4, 5], [2])]],
+  [`You left the islands as they were. ${PUT_APART}`, ISOLATE, [split([1, 2, 3, 4, 5])]],
   [
-    'You moved n4. Move n4 to the island of n5.',
+    'You changed the islands. Put n2 and n3 on one island, and n1 on its own island.',
+    'commands: [{ type: partition, groups: [[n1, n2], [n3]] }], do: [{ type: partition, groups: [[n1], [n2, n3]] }]',
+    [split([2], [1, 3])],
+    'protocol: paxos\nnodes: 3',
+  ],
+  [
+    'You changed the islands. Put n1, n2 and n3 on one island, and n4 and n5 each on its own island.',
+    'do: [{ type: partition, groups: [[n1, n2, n3], [n4], [n5]] }]',
+    [split([1, 2, 3], [4, 5])],
+  ],
+  [
+    'You changed the islands. Put n1, n2 and n3 on one island, and n4 and n5 on another.',
     `${APART}, do: [{ type: partition, groups: [[n1, n2, n3], [n4, n5]] }]`,
     [split([1, 2, 3], [5], [4])],
   ],
   [
-    'You moved n1. Heal the network.',
+    'You changed the islands. Heal the network.',
     `${APART}, do: [{ type: partition, groups: [[n1, n2, n3, n4, n5]] }]`,
     [split([2, 3, 4], [1, 5])],
   ],
-  ['You crashed n5. Move n5 to its own island.', ISOLATE, [crash(5)]],
+  [`You crashed n5. ${PUT_APART}`, ISOLATE, [crash(5)]],
   ['You crashed n4. Crash n5.', 'do: [{ type: crash, node: n4 }, { type: crash, node: n5 }]', [crash(4)]],
   ['You crashed A. Crash B.', 'do: [{ type: crash, node: B }]', [crash(1)], 'protocol: paxos\nnames: [A, B, C]'],
   [
