@@ -146,6 +146,8 @@ export class Account {
         return void open.catchUps.set(record.node, { ...open.catchUps.get(record.node)!, left: record.count });
       case 'lags':
         return void this.#lags.set(record.node, record.count);
+      case 'misled':
+        return void open.catchUps.delete(record.node);
       case 'up to date': {
         const catchUp = open.catchUps.get(record.node)!;
         if (catchUp.learned === 0) open.catchUps.delete(record.node);

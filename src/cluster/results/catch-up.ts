@@ -88,15 +88,14 @@ export class CatchUpWatch {
   }
 
   take(event: RunEvent, world: World): void {
-    // A server that learns a second value of a slot never catches up.
     if (event.type === 'chosen' && world.chosen.get(event.slot)?.mistaken?.includes(event.node))
-      return this.#forget(event.node);
+      return this.#forget(event.node, 'misled');
     const isLog = this.#protocol.leaders;
     if (event.type === 'chosen')
       this.#learn(event.node, world, event.slot, event.slot, event.rank.node === event.node && event.quorum.length > 0);
     else if (event.type === 'decided') this.#learn(event.node, world, isLog ? 0 : event.slot, event.slot);
     else if (event.type === 'apply') this.#learn(event.node, world, 0, event.to);
-    else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#onElected(event.node);
+    else if (event.type === 'lead' && event.on && this.#protocol.votes?.log) this.#forget(event.node, 'up to date');
     else if (event.type === 'added' || (isLog && event.type === 'start' && world.nodes.get(event.node)!.isEmptied)) {
       const { lag = 0 } = this.#learners.get(event.node) ?? {};
       this.#learners.set(event.node, {
@@ -139,15 +138,13 @@ export class CatchUpWatch {
     return faceOf(this.#protocol).outcome ? world.founders[0] : undefined;
   }
 
-  /** The election rule lets only a server win whose log already has every chosen entry. */
-  #onElected(node: NodeId): void {
-    const { owed, rest } = this.#learners.get(node) ?? NEW_LEARNER;
-    if (owed.length + rest.length > 0) this.#add({ type: 'up to date', node });
-    this.#forget(node);
-  }
-
-  #forget(node: NodeId): void {
+  /**
+   * Ends a server's catching up. The election rule lets only a server win whose log already has every chosen entry, and
+   * a server that learns a second value of a slot never catches up.
+   */
+  #forget(node: NodeId, type: 'up to date' | 'misled'): void {
     const learner = this.#learners.get(node);
+    if (learner !== undefined && learner.owed.length + learner.rest.length > 0) this.#add({ type, node });
     if (learner !== undefined) this.#setLag(node, learner, 0);
     this.#learners.delete(node);
   }

@@ -84,6 +84,8 @@ export type RecordBody =
   | { readonly type: 'lags'; readonly node: NodeId; readonly count: number }
   /** A server has been elected with a log that holds every decision, so it has nothing to catch up on. */
   | { readonly type: 'up to date'; readonly node: NodeId }
+  /** A server that was catching up has learned a slot's second value, so it neither lacks the slot nor has caught up. */
+  | { readonly type: 'misled'; readonly node: NodeId }
   | {
       readonly type: 'discarded';
       readonly node: NodeId;

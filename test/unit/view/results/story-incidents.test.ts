@@ -189,3 +189,16 @@ it('a failed check is never hidden', () => {
     /A rule was broken: .*two values count as chosen/,
   );
 });
+
+it('a server that has learned the second of two chosen values is not said to lack a value, or to have caught up', () => {
+  const commands: Timed[] = [
+    [2, split('12|3')],
+    [3, propose(1, 'blue')],
+    [8, split('1|23')],
+    [9, propose(3, 'red')],
+  ];
+  const fields = { mutant: 'one-phase-changing-votes', config: { learnEvery: '10 min' } };
+  const story = inThree('paxos', 30, commands, fields).stories.at(-1);
+  expect(story).toContain('chose red');
+  expect(story).not.toMatch(/missed|caught up|behind/);
+});
