@@ -4,6 +4,7 @@ import { computed, shallowRef, useTemplateRef, watch } from 'vue';
 import { namedText } from '#protocols/kit/named-text.ts';
 import { capital } from '#util/format.ts';
 import { commonEntries, definitionOf, introducedEntries } from '#view/glossary/glossary.ts';
+import { mutantOf } from '#view/text/checks.ts';
 import KindGlyph from '../../components/KindGlyph.vue';
 import { scrollToShow } from '../../lib/embedded.ts';
 import { isTouch } from '../../lib/pointer.ts';
@@ -39,6 +40,13 @@ const words = computed(() => {
 });
 /** The messages are explained by ranks and phases. */
 const hasMessages = computed(() => !(['messages', 'ranks', 'phases'] as const).some(lesson.hides));
+const mutantNote = computed(() => {
+  const mutant = run.session && mutantOf(run.session.header);
+  if (!mutant) return '';
+  // A mutant's description can answer a question, or use words that a lesson has not introduced.
+  const change = run.withholds || !hasMessages.value ? '.' : `: ${mutant.meaning}`;
+  return `The legend describes the correct protocol. This run ${mutant.control ? 'changes' : 'breaks'} it on purpose${change}`;
+});
 const kinds = computed(() => counts.value?.purposes.flatMap((purpose) => purpose.kinds) ?? []);
 const parts = computed(() => ['Marks', 'Words', ...(hasMessages.value ? ['Messages', 'Counts'] : [])]);
 
@@ -52,10 +60,11 @@ const goTo = (part: string): void => scrollToShow(card.value?.querySelector(`[da
         {{ part }}
       </button>
     </div>
+    <p v-if="mutantNote" class="mutant-note">{{ mutantNote }}</p>
     <LegendMarks data-part="Marks" />
     <p v-for="text in run.face.words.primer" :key="text" class="primer">{{ text }}</p>
     <h2 data-part="Words">Words</h2>
-    <p>You can also {{ isTouch ? 'tap' : 'point at' }} a word where it stands.</p>
+    <p>You can also {{ isTouch ? 'tap' : 'point at' }} most of these words in the headline, the table or the log.</p>
     <dl class="words">
       <div v-for="entry in words" :key="entry.term">
         <dt>{{ `${capital(entry.term)}: ` }}</dt>
@@ -136,6 +145,7 @@ h2 {
   font-weight: 600;
 }
 
+.mutant-note,
 .primer,
 .words > div {
   margin-top: var(--space-2);

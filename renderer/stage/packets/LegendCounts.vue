@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** How many packets of each kind were sent, and what a decision costs. */
 import { computed } from 'vue';
+import { onePhaseOf } from '#cluster/world/one-phase.ts';
 import { inRank } from '#protocols/kit/face/face.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { countText } from '#view/model/moment-text.ts';
@@ -15,9 +16,13 @@ const run = useRun();
 
 /** Costs would tell what is chosen during a question, and Synod cannot tell what a program's messages are for. */
 const hasCosts = computed(() => !run.withholds && run.program === null);
+const isOnePhase = computed(() => run.world !== null && onePhaseOf(run.world) !== undefined);
 const slotName = computed(() => slotWord(run.protocol));
 const purposes = computed(() => ({
-  agreement: { title: 'Agreement', meaning: run.face.costs.agreement },
+  agreement: {
+    title: 'Agreement',
+    meaning: isOnePhase.value ? 'Requests for votes, and their answers.' : run.face.costs.agreement,
+  },
   clients: { title: 'Clients', meaning: 'Requests and replies, including forwarded ones.' },
   rest: { title: 'Other', meaning: 'Heartbeats, catch-up messages and announcements of decisions.' },
 }));
@@ -64,7 +69,9 @@ const since = computed(() => {
       A decision is one {{ run.face.words.chosen }} {{ slotName }}. Messages that a node sends to itself are included.
       An experiment leaves those out, and adds the ones under Other.
     </p>
+    <p v-if="isOnePhase" class="small-text">This run has only one phase: a request for votes, and then the votes.</p>
     <RoundTrips
+      v-else
       :phase1="packetsPerValue(counts, 'phase1')"
       :phase2="packetsPerValue(counts, 'phase2')"
       :leaders="run.protocol.leaders"

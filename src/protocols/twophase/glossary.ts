@@ -9,7 +9,9 @@ export const twophaseGlossary: Glossary = {
     { term: 'participant', meaning: 'A server that says yes or no, and then does what the coordinator decides.' },
     {
       term: 'prepared',
-      meaning: 'A participant that has said yes is prepared. It may not decide alone, so it must wait for the outcome.',
+      meaning:
+        '“Prepare” asks a participant for its yes or no. One that has said yes is prepared: it may not decide alone, so it must wait for the outcome.',
+      forms: ['prepare'],
       also: ['in doubt'],
     },
     {

@@ -72,11 +72,11 @@ export function stageMarks(
     {
       sign: 'cut',
       name: 'A cross',
-      text: `at the shore is a message that could not leave its island.${shows('tools') ? ' A red arrow points in a direction that is cut.' : ''}`,
+      text: `at the edge of an island is a message that could not leave it.${shows('tools') ? ' A red arrow points in a direction that is cut.' : ''}`,
     },
     shows('tools') && {
       sign: 'link',
-      name: 'An amber link',
+      name: 'An orange-brown link',
       text: 'differs from the rest. It is dotted if it loses messages, wavy if it is slow, and an arrow if only one direction differs.',
     },
   ];

@@ -38,11 +38,15 @@ export function usersTextsOf(world: World): string[] {
   const slots = [...world.nodes.values()].flatMap(({ view }) => view?.slots ?? []);
   const stringsIn = (data: unknown): string[] =>
     typeof data === 'string' ? [data] : Object.values(data ?? {}).flatMap(stringsIn);
+  const decisions = [
+    ...[...world.chosen.values()].flatMap(({ value, conflict }) => [value, conflict?.value ?? '']),
+    ...[...(world.attempts?.slots.values() ?? [])].flatMap(({ values }) => values),
+  ];
   return [
     ...(world.names ?? []),
     ...world.regions.map(({ name }) => name),
-    ...[...world.chosen.values()].flatMap(({ value, conflict }) => [value, conflict?.value ?? '']),
-    ...[...(world.attempts?.slots.values() ?? [])].flatMap(({ values }) => values),
+    // Of an outcome such as `commit red`, only the value is the user's.
+    ...decisions.map((decision) => face.outcome?.(decision).value ?? decision),
     ...slots.map((slot) => face.held(slot)?.value ?? ''),
     ...world.userRequests.flatMap(({ wanted }) => stringsIn(wanted)),
   ];

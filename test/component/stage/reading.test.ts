@@ -50,8 +50,32 @@ describe('the legend', () => {
         run.protocol.messages.map(({ name, meaning }) => `${name} ${meaning}`).sort(),
       );
       expect(textsOf('.legend-card h2')).toEqual(['Words', 'Messages', 'Counts']);
+      expect(one('.legend-card').textContent).not.toMatch(/on purpose|shore|amber/);
     },
   );
+
+  it('the legend of a mutant says that it describes the correct protocol, and what the run breaks', async () => {
+    await scene({ mutant: 'node-number-first' });
+    show(StageLegend, { stageWidth: 900 });
+    await openLegend();
+    expect(one('.mutant-note').textContent).toMatch(/describes the correct protocol.*breaks it.*begin with the node’s/);
+  });
+
+  it('during a question, the legend does not tell what a mutant breaks', async () => {
+    const { run } = await scene({ mutant: 'node-number-first' });
+    Object.defineProperty(run, 'withholds', { value: true });
+    show(StageLegend, { stageWidth: 900 });
+    await openLegend();
+    expect(one('.mutant-note').textContent).toMatch(/on purpose\.$/);
+  });
+
+  it.each(['one-phase-final-votes', 'one-phase-changing-votes'])('the counts of %s have no phase 1', async (mutant) => {
+    await scene({ mutant });
+    show(StageLegend, { stageWidth: 900 });
+    await openLegend();
+    await eventually(() => expect(one('.costs').textContent).toContain('only one phase'));
+    expect(one('.costs').textContent + one('.totals').outerHTML).not.toMatch(/phase [12]/i);
+  });
 
   it('in a lesson, the legend lists only what the step shows', async () => {
     await scene();

@@ -5,7 +5,8 @@ import { allKits, faceOf, protocolNamed } from '#protocols/kits.ts';
 import type { Showable } from '#scenario/teaching/step-show.ts';
 import { commonEntries, glossaryEntries, introducedEntries, lookUp, ownEntries } from '#view/glossary/glossary.ts';
 import { stageMarks } from '#view/glossary/stage-marks.ts';
-import { termsIn } from '#view/glossary/terms-in-text.ts';
+import { termsIn, usersTextsOf } from '#view/glossary/terms-in-text.ts';
+import { headerWith, Played } from '#test/support/trace.ts';
 
 const marksOf = (name: string, hidden: readonly Showable[] = []) =>
   stageMarks(protocolNamed(name), faceOf({ name }), { hidden, hasCrowns: true, hasSmallDiscs: true });
@@ -88,4 +89,13 @@ it.each([
 ])('the terms in “%s”, with the values %j, are %j', (text, values, words) => {
   const found = termsIn(text, [...ownEntries('paxos'), ...commonEntries], values);
   expect(found.map(({ from, to }) => text.slice(from, to))).toEqual(words);
+});
+
+it('the words of two-phase commit are still found after a commit, but not one that a user has proposed', () => {
+  const run = new Played(headerWith({ protocol: 'twophase' })).command({ type: 'propose', node: 1, value: 'abort' });
+  const { world } = run.runUntil(9_000_000);
+  expect(world.chosen.get(1)?.value).toBe('commit abort');
+  const text = 'The coordinator asks to prepare abort, and can commit.';
+  const found = termsIn(text, ownEntries('twophase'), usersTextsOf(world));
+  expect(found.map(({ from, to }) => text.slice(from, to))).toEqual(['coordinator', 'prepare', 'commit']);
 });
