@@ -386,9 +386,13 @@ export class RunReport {
     for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
-    for (const fact of serviceFacts(this.#account.totals.service(ending.at), this.#account.totals.aborts))
-      if (isTimed && (!program || fact.kind !== 'operations'))
-        this.#line(`  service  ${fact.label.toLowerCase()}: ${fact.text}`);
+    for (const { kind, label, text } of serviceFacts(
+      this.#account.totals.service(ending.at),
+      this.#account.totals.aborts,
+    ))
+      if (isTimed && (!program || kind !== 'operations'))
+        // A healthy run has this figure too, as one request's usual time, so it is not called an outage.
+        this.#line(`  service  ${kind === 'outage' ? 'longest time without an answer' : label.toLowerCase()}: ${text}`);
     const reality = realityOf(this.#header, this.#world.exposure);
     for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
     const usual = isTimed ? ['loss', 'cut', 'dead'] : [];

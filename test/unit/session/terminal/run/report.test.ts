@@ -9,6 +9,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { challenges } from '#protocols/challenges.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { scenarioRun } from '#scenario/start.ts';
+import { reported } from '#test/support/reported.ts';
+import { played, runOf } from '#test/support/scenarios.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
 const scenario = `
@@ -47,6 +49,13 @@ async function run({ json = false, only = logGroups as readonly LogGroup[], seco
 test('the summary names a command that never ran', async () => {
   const { lines } = await run({ seconds: 0.55 });
   expect(lines).toContain('  warning  "crash n2" never ran: it is due at 600 ms, and the run ended at 550 ms');
+});
+
+test('the summary of a run without a fault speaks of no outage', () => {
+  const commands = [0, 5].map((at) => `{ at: ${at} s, type: propose, node: n1, value: v${at} }`);
+  const text = reported(played(runOf(`{ synod: 1, title: T, protocol: paxos, until: 10 s, commands: [${commands}] }`)));
+  expect(text).toContain('service  longest time without an answer: ');
+  expect(text).not.toContain('outage');
 });
 
 test('the text report has a line per event and a summary', async () => {
