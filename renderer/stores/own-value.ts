@@ -66,6 +66,12 @@ export const useOwnValue = defineStore('own-value', () => {
     return open ? `${nameOf(node)} is already proposing ${open.value} in ${slotWord(run.protocol)} ${slot}.` : null;
   }
 
+  /** Whether a node can take a value now. In a lesson's open task, a busy node would put it into the next slot. */
+  function isFree(node: NodeId): boolean {
+    const isOpenTask = lesson.shown && lesson.view!.kind === 'goal';
+    return isOpenTask ? !pendingRequests(run.world!).some((one) => one.node === node) : whyBusy(node) === null;
+  }
+
   /** @param value `undefined` for a random word @returns whether the node got the request */
   async function propose(node: NodeId, value: string | undefined, what: string, slot = slotFor(node)) {
     const place = await run.command(
@@ -107,6 +113,7 @@ export const useOwnValue = defineStore('own-value', () => {
     askForNext,
     slotFor,
     whyBusy,
+    isFree,
     propose,
     repeat,
   };

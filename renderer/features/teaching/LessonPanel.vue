@@ -58,7 +58,7 @@ const play = () => run.setPlayback({ playing: true });
 const notice = computed(() => {
   const { drift, restored, shortfall } = props.view;
   if (drift === 'strayed' && shortfall === null)
-    return 'The run is no longer where this step expects it. The lesson restores it when you continue.';
+    return 'The run is no longer where this step expects it. The lesson will restore it before it goes on.';
   if (run.past !== null) return 'The stage shows an earlier moment than this step describes.';
   // Below the stage the card grows with a notice, which would move the button that the learner is about to press.
   if (shortfall?.isOnTheWay && shown.isBare) return '';

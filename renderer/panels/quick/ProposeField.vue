@@ -42,7 +42,7 @@ function isStuck({ fate, claims }: OwnValue): boolean {
 async function submit(): Promise<void> {
   const value = typed.value.trim();
   if (value === '' || run.world === null || isSending) return field.value?.focus();
-  const node = pickProposalSender(run.world, selection.node, (one) => own.whyBusy(one) === null);
+  const node = pickProposalSender(run.world, selection.node, own.isFree);
   if (node === null)
     return run.refuse(
       `${verb.value} the value`,

@@ -82,7 +82,9 @@ steps:
     for: 2 s
     explain: Two majorities always share a server. It votes only once, so only one client can win.
 
-  - say: Now the network works. Blue, red and green ask at the same time, and each gets one final vote. Who gets ID 1?
+  - say: >
+      Now the network works, and each server still votes only once. Blue, red and green ask at the same time. Who gets
+      ID 1?
     start:
       mutant: one-phase-final-votes
       config: { learnEvery: 10 min, retryAfter: 1.2 s, backoff: false }
@@ -138,7 +140,7 @@ steps:
     explain: First blue had a majority, and then red. n3 did not know about the earlier votes.
 
   - say: >
-      Attempt 5: a server first collects the earlier votes of a majority. Again blue has ID 1, red asks n3, and n2 will
+      Attempt 5, part 1: first collect the earlier votes of a majority. Again blue has ID 1, red asks n3, and n2 will
       report its vote for blue. Who should get the vote of n3?
     start:
       commands:
@@ -161,8 +163,8 @@ steps:
       votes, and phase 2 requests new votes.
 
   - say: >
-      One problem is left. n2 is now on both islands, and will report to n1 and n3 that it has not voted. Blue asks n1
-      and red asks n3: who gets ID 1?
+      Part 1 leaves one problem. n2 is now on both islands, and will report to n1 and n3 that it has not voted. Blue
+      asks n1 and red asks n3: who gets ID 1?
     start:
       # Without the promise, which is the next idea.
       mutant: accept-without-ballot-check
@@ -187,8 +189,8 @@ steps:
       the late vote for blue.
 
   - say: >
-      To stop late votes, each request gets a number, its ballot. Ballot 1.1 is round 1 of n1, and the higher ballot 1.3
-      is round 1 of n3. Run the same story, and watch n2.
+      Attempt 5, part 2: to stop late votes, each request gets a number, its ballot. Ballot 1.3 means round 1, the first
+      try, of n3: a higher number than 1.1 of n1. Run the same story, and watch n2.
     start:
       commands:
         - { at: 2 s, type: cut, links: [{ from: n1, to: n3 }, { from: n3, to: n1 }] }
@@ -217,11 +219,12 @@ steps:
     for: 1.7 s
     expect: [1 accept from n1 to n2, 1 nack from n2 to n1 sent, never n2 accepts blue]
     explain: >
-      n2 kept its promise, and refused blue. A split vote is no longer final either: a server can start a higher round.
+      n2 kept its promise, and refused blue. A split vote is no longer final either: a server can try again, in round
+      2. The round counts first, so ballot 2.1 is higher than 1.2 or 1.3.
 
   - say: >
-      n1 starts round 2, with the higher ballot 2.1. It will collect two votes: blue from ballot 1.1, and red from
-      ballot 1.2. Which must n1 adopt?
+      In a new story, n1 starts ballot 2.1. Labels will show who promises it. n1 will collect blue from ballot 1.1 and
+      red from 1.2: which must it adopt?
     start:
       given:
         n1: { accepted: { ballot: 1.1, value: blue } }
@@ -242,8 +245,8 @@ steps:
         expect: [n1 accepts red, never two values]
     for: 3.2 s
     explain: >
-      If blue had won in ballot 1.1, ballot 1.2 would have adopted blue. So only the vote of the highest ballot can be a
-      winner.
+      Ballot 1.2 also asked a majority and found no vote for blue, so blue did not win. Only the vote of the highest
+      ballot can be a winner. The label “promised 2.1” showed a promise that was newer than the server’s vote.
 
   - say: >
       These rules are called Paxos. A proposer starts a ballot, acceptors vote, and learners count the votes. Each

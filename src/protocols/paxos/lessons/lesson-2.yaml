@@ -49,8 +49,8 @@ steps:
     do:
       - { type: partition, groups: [[n1, n2, n3], [n4], [n5]] }
     explain: >
-      Only the promises of n2 and n3 can still arrive. The table marks the other two as unheard, and they will turn into
-      crosses when they are lost. The button “Heal” would repair the network, but leave it broken for now.
+      n4 and n5 are now “cut off”: no message can reach them or leave them. The table says “promised, unheard” for both,
+      because their promises will not reach n1. The button “Heal” would repair the network, but leave it broken for now.
 
   - say: What does n1 do when the promises of n2 and n3 arrive?
     point: [n1, logs]
@@ -76,7 +76,9 @@ steps:
     hint: Right-click n1 and choose “Crash”. By keyboard, press 1 and then C.
     do:
       - { type: crash, node: n1 }
-    explain: The vote of n1 stays on its disk. The messages that it has already sent are still on their way.
+    explain: >
+      A server saves each promise and vote on its disk, a storage that a crash does not erase. So the vote of n1 still
+      counts. The messages that it has already sent are still on their way.
 
   - say: The accept messages will now reach n2 and n3. What is true just after that?
     point: [n2, n3, logs]
@@ -107,7 +109,7 @@ steps:
 
   - say: >
       Why is the promise needed? In this new cluster, n1 wants red and has sent prepares for ballot 1.1. Propose blue at
-      n5, which has no link to n1.
+      n5, whose link (its connection) to n1 is cut.
     start: {}
     point: [n5, logs]
     commands:
@@ -139,9 +141,9 @@ steps:
         why: The promises do not conflict. An acceptor that refuses all ballots below 1.5 also refuses all below 1.1.
     for: 500 ms
     explain: >
-      They refused, because they had promised the higher ballot 1.5. A refusal is a message called “nack”, which has
-      the shape of a thick cross but is not lost. They told n5 that they had not voted, so a vote for red now would make
-      that answer false.
+      They refused, because they had promised the higher ballot 1.5: the table says “refused for 1.5”. A refusal is a
+      message called “nack”, which has the shape of a thick cross but is not lost. They told n5 that they had not voted,
+      so a vote for red now would make that answer false.
 
   - say: >
       Now the accept messages of n5 are on their way. But n1 started its ballot before n5 did. Which value does n1
@@ -164,7 +166,9 @@ steps:
       n1 counted the votes of n2, n3 and n4 for blue. Paxos guarantees that all servers learn the same value. It does
       not guarantee that the first proposer wins.
 
-  - say: n1 has again started a ballot for red. Make the cluster choose green instead, in any way that you like.
+  - say: >
+      n1 has again started a ballot for red, in instance 1. Make the cluster choose green in that instance. Use another
+      server, because n1 would keep green for instance 2.
     start: {}
     point: n1
     commands:

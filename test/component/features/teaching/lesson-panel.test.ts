@@ -208,6 +208,19 @@ it('the card says why the picked answer is wrong, and on request why the others 
   expect(one('.whys').textContent).toBe('BlueNobody wants blue.');
 });
 
+it('in an open task, a typed value competes with the lesson’s own proposal', SLOW, async () => {
+  const on = await windowWithLogs();
+  await useLesson().open('lesson-2');
+  await go(10);
+  const field = one<HTMLInputElement>('.propose input');
+  field.value = 'green';
+  field.dispatchEvent(new Event('input'));
+  one('.propose').dispatchEvent(new Event('submit'));
+  await settled();
+  await play(on, 5_000_000);
+  expect(on.run.world!.chosen.get(1)?.value).toBe('green');
+});
+
 describe('a question about a given state', () => {
   const cluster = 'protocol: raft, nodes: 3, given: { n1: { log: [1, 2] }, n2: { log: [1, 2] }, n3: { log: [1] } }';
   const question = (point: string) =>
