@@ -54,7 +54,7 @@ export function sentenceEntries(
   for (let position = rows.start; position < rows.end; position++) log.take(rows.at(position)!);
   log.endStep();
   const writer = new LineWriter(run.protocol);
-  const textOf = (line: LogLine) => writer.text(line, { servers: run.nodes, periods });
+  const textOf = (line: LogLine) => writer.text(line, { servers: run.nodes, periods, withholds: run.withholds });
   const brief = new BriefLog(run.protocol, { ...session, isLesson, only: null, textOf });
   // The log may begin later than the periods that the window knows.
   const acts = periods.flatMap(({ actEnd, from, title }) =>

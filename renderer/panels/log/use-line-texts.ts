@@ -19,7 +19,7 @@ export function useLineTexts(moment: Readonly<Ref<number>>): (line: LogLine) => 
   );
   const cache = computed(() => ({
     writer: new LineWriter(run.protocol),
-    context: { servers: servers.value, periods: acts.value },
+    context: { servers: servers.value, periods: acts.value, withholds: run.withholds },
     texts: new WeakMap<LogLine, { readonly told: number; readonly text: LineText }>(),
   }));
 

@@ -263,7 +263,7 @@ function sentActivity(step: Step, node: NodeId, message: RaftMessage): Activity 
     case 'refuse':
       return input?.type === 'request-vote'
         ? activity('refuse', ['to vote for', { node }], { rank: termOf(input.term), tryOf: node, isSetback: true })
-        : activity('reject', ['a stale message of', { node }], { rank: termOf(message.term) });
+        : activity('reject', ['the old term of', { node }], { rank: termOf(message.term) });
     case 'mismatch':
       return activity('lack', [`entry ${message.prevIndex} of`, { node }], { rank: termOf(message.term) });
     case 'timeout-now':

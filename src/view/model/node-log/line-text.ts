@@ -11,6 +11,7 @@ import { nameOf, packetLabel, type AnyProtocol, type NodeId } from '#protocols/k
 import { capital, latencyText } from '#util/format.ts';
 import { oneLine } from '#util/one-line.ts';
 import { plural } from '#util/plural.ts';
+import { withheldSentence } from '../withheld.ts';
 import type { LineRow, LogLine } from './line.ts';
 import { narratorsOf } from './narrators.ts';
 import { readLoggedStep, type ReadStep } from './read-step.ts';
@@ -34,6 +35,8 @@ export interface LineContext {
   readonly servers: readonly NodeId[];
   /** An act is called what *Results* calls its period. */
   readonly periods: readonly Pick<Period, 'seq' | 'title' | 'actEnd'>[];
+  /** Whether to leave out verdicts, while a question is open. */
+  readonly withholds?: boolean;
 }
 
 /** More nodes are counted, not named. */
@@ -78,12 +81,12 @@ export class LineWriter {
     }
   }
 
-  #act({ node, seq, end }: LogLine, rows: readonly LogRow[], { periods }: LineContext): string {
+  #act({ node, seq, end }: LogLine, rows: readonly LogRow[], { periods, withholds }: LineContext): string {
     const isWhole = node === null && rows.length === end - seq && rows[0]!.event.type !== 'byHand';
     const begun = isWhole ? periods.filter((period) => period.seq >= seq && period.seq < end && period.seq > 0) : [];
     // A period's name can include acts of the next two seconds, which have lines of their own.
     if (begun.length > 0 && begun.at(-1)!.actEnd <= end) return begun.map(({ title }) => title).join('; ');
-    const text = [...new Set(rows.map((row) => this.#actSentence(row)))].join('; ');
+    const text = [...new Set(rows.map((row) => (withholds && withheldSentence(row)) || this.#actSentence(row)))].join('; ');
     return node === null ? capital(text) : text;
   }
 
