@@ -15,6 +15,7 @@ export const TRACES_9 = join(ENGINE_9, 'traces');
 export const ENGINE_10 = join(root, 'test', 'released', 'engine-10');
 /** What the packaged 1.3.0 saved. */
 export const RELEASE_10 = join(ENGINE_10, 'release');
+export const ENGINE_11 = join(root, 'test', 'released', 'engine-11');
 export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Returns the names of the files with this suffix, without the suffix. */

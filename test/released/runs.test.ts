@@ -15,6 +15,7 @@ import {
   ENGINE_8,
   ENGINE_9,
   ENGINE_10,
+  ENGINE_11,
   FILES,
   jsonLines,
   readJson,
@@ -39,7 +40,7 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10];
+const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10, ENGINE_11];
 const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ...SINCE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => SINCE_9.includes(folder) || !/-restored$|^comparison-|^solution$/.test(name))
@@ -64,14 +65,13 @@ const SOME = [
   'trace-truncated',
   'died',
   'cut-steps',
+  'slow-network',
 ];
+/** A program's servers are processes, not threads. */
+const PROGRAMS = ['lock-step', 'labels', 'labels-broken', 'term-falls', 'program-trace', 'flexible', 'throws'];
 const onThreads = breadth(
   runs.filter(([name]) => SOME.includes(name)),
-  // A program's servers are processes, not threads.
-  runs.filter(
-    ([name, folder]) =>
-      !['lock-step', 'labels', 'labels-broken', 'term-falls', 'program-trace'].includes(name) && folder !== FINDING,
-  ),
+  runs.filter(([name, folder]) => !PROGRAMS.includes(name) && folder !== FINDING),
 );
 
 const LONG_RUNS = /^region-fails-|^power-cut$|^like-etcd$|^etcd-|^zookeeper-/;

@@ -42,4 +42,5 @@ export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } =
   8: SINCE_5,
   9: SINCE_5,
   10: SINCE_5,
+  11: SINCE_5,
 };

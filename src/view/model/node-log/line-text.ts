@@ -86,7 +86,9 @@ export class LineWriter {
     const begun = isWhole ? periods.filter((period) => period.seq >= seq && period.seq < end && period.seq > 0) : [];
     // A period's name can include acts of the next two seconds, which have lines of their own.
     if (begun.length > 0 && begun.at(-1)!.actEnd <= end) return begun.map(({ title }) => title).join('; ');
-    const text = [...new Set(rows.map((row) => (withholds && withheldSentence(row)) || this.#actSentence(row)))].join('; ');
+    const text = [...new Set(rows.map((row) => (withholds && withheldSentence(row)) || this.#actSentence(row)))].join(
+      '; ',
+    );
     return node === null ? capital(text) : text;
   }
 
