@@ -76,6 +76,8 @@ const onThreads = breadth(
 
 const LONG_RUNS = /^region-fails-|^power-cut$|^like-etcd$|^etcd-|^zookeeper-/;
 
+const EXIT_CODES = { 'raft-violation': [6], throws: [8] };
+
 function expectReleased(name: string, folder: string, { code, output, errors }: CliResult): void {
   const saved = readJson<Summary>(join(folder, `${name}.json`));
   const summary = jsonLines(output).at(-1)!;
@@ -95,7 +97,7 @@ function expectReleased(name: string, folder: string, { code, output, errors }: 
   // Nothing else since engine 5 has been corrected, so those summaries must match in full.
   if (folder !== FILES && folder !== ENGINE_4)
     expect(summary).toMatchObject([ENGINE_8, ...SINCE_9].includes(folder) ? withoutWording(saved) : saved);
-  expect(folder === FINDING || name === 'raft-violation' ? [6] : [0, 5, 6, 7], name).toContain(code);
+  expect(folder === FINDING ? [6] : (EXIT_CODES[name] ?? [0, 5, 6, 7]), name).toContain(code);
 }
 
 it('the runs of the first release replay to their digests, and print every released JSON field', SLOW, async () => {
