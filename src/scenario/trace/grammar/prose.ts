@@ -116,7 +116,14 @@ export class ProseFinder {
     const isBareValue = roster.hasPhases && tellsFate && words.some(({ key }) => PASSIVE.test(key));
     if (!isBareValue && !words.some(isValue)) return false;
     // With a node as its subject, any `… is lost` would be near a step.
-    return tellsFate ? !this.#isMistyped(words) : !this.#isNearStep(words);
+    return tellsFate ? !this.#isMistyped(words) && !this.#hasDamagedRank(words) : !this.#isNearStep(words);
+  }
+
+  /** Whether the words are a step but for the `in` or the number of `in ballot 1`, which are too short to be respelled. */
+  #hasDamagedRank(words: readonly Word[]): boolean {
+    if (words.length > REPAIR_WORDS_MAX) return false;
+    const trials = words.flatMap(({ key }, at) => (key.length <= 3 ? [words.toSpliced(at, 1, ...wordsOf(' in'))] : []));
+    return [...trials, [...words, ...wordsOf(' 1')]].some((trial) => readingIn(trial, this.#roster));
   }
 
   /** Whether the words are a step once one of them is replaced by a similar word of the grammar, or split in two. */
