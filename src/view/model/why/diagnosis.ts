@@ -23,7 +23,7 @@ export function diagnosed(known: WhyContext, explanation: Explanation, seekers: 
   const { world, causes = [] } = known;
   const leader = leaderOf(world)?.node;
   const servers = seekers.length > 0 ? seekers : leader === undefined ? votersOf(world) : [leader];
-  const all = servers.map((node) => stallOn(causes, islandOf(known, node)));
+  const all = servers.map((node) => stallOf(known, node, seekers.length > 0));
   // One quorum decides for all. Without quorums, each node waits for itself.
   const own = world.votes !== null && all.includes(undefined) ? [] : all.filter((one) => one !== undefined);
   const cause = own.length > 0 ? closest(own) : ownLack(known, servers);
@@ -60,6 +60,13 @@ export function withStalls(known: WhyContext, explanation: Explanation): Explana
   const cause = closest(stalls);
   const summary = say`${explanation.summary} Meanwhile: ${causeSentence(cause, world)}`;
   return { ...explanation, summary, remedies: remediesOf(cause, world) };
+}
+
+/** Single cuts can stall one proposer of an island, and leave a quorum to the one that is asked about. */
+function stallOf(known: WhyContext, node: NodeId, isAskedAbout: boolean): Cause | undefined {
+  const cause = stallOn(known.causes ?? [], islandOf(known, node));
+  const isOfAnother = isAskedAbout && !known.protocol.leaders && cause?.kind === 'no-quorum' && cause.from !== node;
+  return isOfAnother ? (ownLack(known, [node]) ?? undefined) : cause;
 }
 
 /** Single cuts can leave a quorum to the island, and none to the very server that is asked about. */

@@ -26,9 +26,14 @@ function getsQuorum(scene: AuditScene, node: NodeId, claims: readonly Claim[] = 
     claims.flatMap((one) =>
       one.type === 'replies' && one.node === node && one.slot !== null && states.includes(one.state) ? one.nodes : [],
     );
+  if (scene.ledger.servers.get(node)?.up !== true) return false;
   const reached = reachedAfter(scene, node, []);
+  // A promise does not help with phase 2, which needs a quorum again.
+  const slot = claims.find((one) => one.type === 'replies' && one.node === node)?.slot;
+  const own = scene.ledger.votes.filter((vote) => vote.slot === slot && vote.rank.node === node);
+  const voted = replied('answered').filter((one) => scene.protocol.leaders || own.some((vote) => vote.node === one));
   const lost = replied('lost', 'answer lost', 'refused');
-  const inThisTry = [...replied('answered'), ...reached.filter((one) => !lost.includes(one))];
+  const inThisTry = [...voted, ...reached.filter((one) => !lost.includes(one))];
   return [reached, inThisTry].some((some) => quorumTests(scene, node).every((suffice) => suffice(some)));
 }
 
