@@ -141,9 +141,9 @@ steps:
         why: The promises do not conflict. An acceptor that refuses all ballots below 1.5 also refuses all below 1.1.
     for: 500 ms
     explain: >
-      They refused, because they had promised the higher ballot 1.5: the table says “refused for 1.5”. A refusal is a
-      message called “nack”, which has the shape of a thick cross but is not lost. They told n5 that they had not voted,
-      so a vote for red now would make that answer false.
+      They refused, because they had promised the higher ballot 1.5: in a wide table, that reads “refused for 1.5”. A
+      refusal is a message called “nack”, which has the shape of a thick cross but is not lost. They told n5 that they
+      had not voted, so a vote for red now would make that answer false.
 
   - say: >
       Now the accept messages of n5 are on their way. But n1 started its ballot before n5 did. Which value does n1
