@@ -41,10 +41,11 @@ function meaningOf(text: string): unknown {
   const scenario = parseScenario(text, 'a.yaml');
   // A challenge keeps its goals as text, and reads them when it is judged.
   const challenge = scenario.challenge && { ...scenario.challenge, goal: meantGoals(runOf(text).header) };
-  // Among names that count from 0, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
-  const remarks = scenario.remarks.filter((remark) => !remark.includes('a bare number counts'));
   return JSON.parse(
-    JSON.stringify({ ...scenario, challenge, remarks, fieldRemarks: undefined }, (key, value) => {
+    JSON.stringify({ ...scenario, challenge }, (key, value) => {
+      // Among names that count from 0, a bare number keeps its meaning and gets a warning (bare-nodes.test.ts).
+      if (key === 'remarks') return value.filter((remark) => !remark.includes('a bare number counts'));
+      if (key === 'fieldRemarks') return undefined;
       // A request stays as it was written, and its protocol reads both 2 and n2.
       if (key === 'request' && typeof value.to === 'number') return { ...value, to: `n${value.to}` };
       return PROSE.has(key) ? undefined : value;

@@ -303,7 +303,7 @@ export function checkText(text: string, summary: Summary, history: History, comp
   );
   for (const { slot, ballot, quorum, acceptedBy, knownTo } of summary.chosen) {
     const line = lines.find((one) => RegExp(`^ {2}\\w+ +in ${slot}: `).test(one))!;
-    const [votes, knowers] = line.slice(line.lastIndexOf('"')).split('; known to ') as [string, string];
+    const [votes, knowers] = line.slice(line.lastIndexOf('"')).split(/; (?:known to )?/) as [string, string];
     const named = (part: string): string[] => part.match(/\bn\d+/g) ?? [];
     const everyone = nodesOf([...history.scene.ledger.servers.values()]);
     compare('believed', line.startsWith('  believed'), acceptedBy !== undefined && quorum.length === 0);
