@@ -34,7 +34,9 @@ function votesOf(scene: AuditScene, node: NodeId) {
   const { ledger, header } = scene;
   if (scene.face.isOpaque) {
     const own = ledger.votes.filter((vote) => vote.node === node && vote.disk === ledger.servers.get(node)!.disk);
-    return new Map(own.toSorted((a, b) => compareRanks(a.rank, b.rank)).map((vote) => [vote.slot, vote]));
+    // A vote that was inferred is recorded late. Only a broken acceptor really goes back to a lower ballot.
+    const inOrder = scene.isSound ? own.toSorted((a, b) => compareRanks(a.rank, b.rank)) : own;
+    return new Map(inOrder.map((vote) => [vote.slot, vote]));
   }
   if (ledger.hasSoundDisks) return ledger.servers.get(node)!.log;
   if (!scene.isSteady(node)) return null;
