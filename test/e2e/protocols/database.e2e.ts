@@ -97,7 +97,7 @@ for (const [theme, size] of [
     await openForm(person, /^Transaction/);
     await button(person, 'Begin').click();
     await person.app.advance(REPLY_SECONDS);
-    await expect(latest(person)).toContainText('no quorum');
+    await expect(latest(person)).toContainText('reaches 1 of 5 members, and needs 3');
     await page.getByText('Servers’ copies').click();
     await expect(panel(person).getByText('1 entry behind')).toBeVisible();
     await expectPanelsAccessible(person, 'tables: behind, down, waiting');

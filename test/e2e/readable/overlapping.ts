@@ -3,11 +3,13 @@ import type { Person } from '../person.ts';
 /** Returns the overlapping pairs of texts, each as `one / other`. */
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {
-    // Text may scroll below an opaque heading that sticks, so such a heading is measured where it belongs.
-    const stuck = [...document.querySelectorAll<HTMLElement>(`${selector} .summary`)].filter((element) => {
-      const { position, backgroundColor } = getComputedStyle(element);
-      return position === 'sticky' && backgroundColor.startsWith('rgb(');
-    });
+    // Text may scroll below an opaque heading or row of buttons that sticks, so those are measured where they belong.
+    const stuck = [...document.querySelectorAll<HTMLElement>(`${selector} :is(.summary, .buttons)`)].filter(
+      (element) => {
+        const { position, backgroundColor } = getComputedStyle(element);
+        return position === 'sticky' && backgroundColor.startsWith('rgb(');
+      },
+    );
     for (const { style } of stuck) style.position = 'static';
     const walker = document.createTreeWalker(document.querySelector(selector)!, NodeFilter.SHOW_TEXT);
     type Clip = { box: Element; edges: DOMRect; scrolls: boolean };

@@ -138,7 +138,7 @@ function pressed(shown: string): string {
 
 test('in a field, letters are text, and Find and Present still work @long', async ({ synod: { page } }) => {
   await page.getByRole('button', { name: /^Settings/ }).click();
-  const field = page.getByRole('complementary', { name: 'Settings' }).locator('input:visible').first();
+  const field = page.getByRole('complementary', { name: 'Settings' }).getByRole('textbox', { name: 'Loss' });
   await field.press('s');
   await expect(field).toBeFocused();
   await field.press('ControlOrMeta+k');

@@ -119,7 +119,7 @@ export class ProseFinder {
     return tellsFate ? !this.#isMistyped(words) && !this.#hasDamagedRank(words) : !this.#isNearStep(words);
   }
 
-  /** Whether the words are a step but for the `in` or the number of `in ballot 1`, which are too short to be respelled. */
+  /** Whether the words are a step but for the number of their rank or the `in` before it, too short to be respelled. */
   #hasDamagedRank(words: readonly Word[]): boolean {
     if (words.length > REPAIR_WORDS_MAX) return false;
     const trials = words.flatMap(({ key }, at) => (key.length <= 3 ? [words.toSpliced(at, 1, ...wordsOf(' in'))] : []));
