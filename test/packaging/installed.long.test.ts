@@ -96,11 +96,15 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
       }
       await system.runAsRoot(['sh', '-c', 'kill $(pidof synod); while pidof synod; do sleep 0.1; done']);
     });
-    const folders = await system.runAsUser(['ls', '-A', `${USER_HOME}/.config`, `${USER_HOME}/.cache`]);
-    expect(folders.out.split('\n').filter((name) => /synod/i.test(name))).toEqual(['Synod']);
+    const inside = async (folder: string) => (await system.runAsUser(['ls', '-A', folder])).out.trim().split('\n');
+    const ours = async (folder: string) => (await inside(folder)).filter((name) => /synod/i.test(name));
+    expect(await ours(`${USER_HOME}/.config`)).toEqual(['Synod']);
+    // The cache holds only the commands' compiled code, which can be made again.
+    expect(await ours(`${USER_HOME}/.cache`)).toEqual(['synod']);
+    expect(await inside(`${USER_HOME}/.cache/synod`)).toEqual(['compiled']);
   });
 
-  it("removing the .deb leaves only the user's data", async () => {
+  it("removing the .deb leaves only the user's data and cache", async () => {
     const { code } = await system.runAsRoot(['apt-get', 'purge', '--yes', 'synod']);
     expect(code).toBe(0);
     const left = await system.runAsRoot([
@@ -117,7 +121,9 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
       '/proc/*',
     ]);
     expect(left.out.trim().split('\n').sort()).toEqual([
+      `${ROOT_HOME}/.cache/synod`,
       `${ROOT_HOME}/.config/Synod`,
+      `${USER_HOME}/.cache/synod`,
       `${USER_HOME}/.config/Synod`,
       FILE,
     ]);
