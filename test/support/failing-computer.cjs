@@ -38,19 +38,25 @@ function failFrom(later) {
   };
 }
 
+/** The kind of the thread that was started last. The next interval is its watch. */
+let newest = part;
+
 /** Once a thread hangs, the time of this one races, so that the test need not wait for a timeout. */
 function hurry() {
   const [interval, wait, now] = [setInterval, Atomics.wait, performance.now.bind(performance)];
   let skipped = 0;
   performance.now = () => now() + (skipped += 100 * hung[0]);
   Atomics.wait = (cells, index, value, ms) => wait(cells, index, value, hung[0] ? 1 : ms);
-  if (part !== 'program') globalThis.setInterval = (tick) => interval(() => hung[0] && tick(), 10);
+  if (part === 'program') return;
+  // A healthy thread keeps its real time limit: on a busy computer, it could not even start within the hurried one.
+  globalThis.setInterval = (tick, ms) => (newest === part ? interval(() => hung[0] && tick(), 10) : interval(tick, ms));
 }
 
 threads.Worker = class extends threads.Worker {
   constructor(entry, options) {
     const child = basename(options.argv[0], '-worker.cjs');
     if (child === part && how === 'cannot-start') raise('EAGAIN', 'ERR_WORKER_INIT_FAILED');
+    newest = child;
     threads.setEnvironmentData('failing', { name: child, hung });
     super(entry, { ...options, execArgv: ['--require', __filename] });
   }
