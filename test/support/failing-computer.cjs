@@ -1,6 +1,6 @@
 /**
  * Preloaded with --require, this makes one part of the computer fail under the built Synod. FAILURE is `PART HOW`:
- *   node, router, replayer, job, program   a thread that `exits`, `hangs` or `cannot-start`
+ *   node, router, replayer, job, program   a thread that `exits`, `hangs` or `cannot-start`; several as `router+replayer`
  *   disk, read, write, spawn     a system call that fails with a code, such as ENOSPC
  *   memory                       Linux's count of kills, which is `counted` in the file `kills`, or `hidden`
  * `disk` is a node's storage. `read` and `write` concern the paths that contain FAILING_PATH. With
@@ -9,8 +9,10 @@
 const { basename } = require('node:path');
 const threads = require('node:worker_threads');
 
-const [part, how] = process.env.FAILURE.split(' ');
+const [named, how] = process.env.FAILURE.split(' ');
 const { name = 'main', hung = new Int32Array(new SharedArrayBuffer(4)) } = threads.getEnvironmentData('failing') ?? {};
+const parts = named.split('+');
+const part = parts.includes(name) ? name : parts[0];
 const LEVEL_TEXTS = { ENOSPC: 'No space left on device', EIO: 'Input/output error', EMFILE: 'Too many open files' };
 
 function raise(message, code, syscall) {
@@ -49,13 +51,13 @@ function hurry() {
   Atomics.wait = (cells, index, value, ms) => wait(cells, index, value, hung[0] ? 1 : ms);
   if (part === 'program') return;
   // A healthy thread keeps its real time limit: on a busy computer, it could not even start within the hurried one.
-  globalThis.setInterval = (tick, ms) => (newest === part ? interval(() => hung[0] && tick(), 10) : interval(tick, ms));
+  globalThis.setInterval = (tick, ms) => (parts.includes(newest) ? interval(() => hung[0] && tick(), 10) : interval(tick, ms));
 }
 
 threads.Worker = class extends threads.Worker {
   constructor(entry, options) {
     const child = basename(options.argv[0], '-worker.cjs');
-    if (child === part && how === 'cannot-start') raise('EAGAIN', 'ERR_WORKER_INIT_FAILED');
+    if (parts.includes(child) && how === 'cannot-start') raise('EAGAIN', 'ERR_WORKER_INIT_FAILED');
     newest = child;
     threads.setEnvironmentData('failing', { name: child, hung });
     super(entry, { ...options, execArgv: ['--require', __filename] });

@@ -222,7 +222,7 @@ export class ResumingCluster implements ClusterHandle {
       this.close().catch(this.#engine.report);
       return this.#giveUp(sentence(failure));
     }
-    if (this.#halt.failure !== null) return;
+    if (this.#halt.failure !== null) return this.#showUnstarted();
     this.#engine.logFailure?.(failure);
     this.#showPaused();
     if (!this.#canResume) return this.#stopProgram(failure);
@@ -329,17 +329,24 @@ export class ResumingCluster implements ClusterHandle {
     this.onFrame(frame);
   }
 
-  #showStill(content: Pick<Frame, 'now' | 'world' | 'events' | 'views'>): void {
+  /** Returns a paused frame. Without `content`, it changes nothing else in the window. */
+  #still(content?: Pick<Frame, 'now' | 'world' | 'events' | 'views'>): Frame {
+    const { frame, now } = this.#lastFrame ?? { frame: 0, now: 0 };
     const playback = { ...this.#playback, playing: false };
-    this.#show({ run: this.#options.run, frame: this.#lastFrame?.frame ?? 0, playback, ...content });
+    const events = { firstSeq: this.#shownEvents, count: 0, baseAt: now, bytes: new Uint8Array(0) };
+    return { run: this.#options.run, frame, playback, now, world: null, events, views: [], ...content };
   }
 
   /** Needs no thread, so it works whatever has failed. */
   #showPaused(): void {
-    if (this.#lastFrame === null) return;
-    const { now } = this.#lastFrame;
-    const events = { firstSeq: this.#shownEvents, count: 0, baseAt: now, bytes: new Uint8Array(0) };
-    this.#showStill({ now, world: null, events, views: [] });
+    if (this.#lastFrame === null) this.#showUnstarted();
+    else this.#show(this.#still());
+  }
+
+  /** Ends the window's wait for a first frame, which may never come if the replayer has failed as well. */
+  #showUnstarted(): void {
+    const canShowLater = this.#hasBegun && !this.#replayer.failure;
+    if (this.#isAttached && this.#lastFrame === null && !canShowLater) this.onFrame(this.#still());
   }
 
   /** Shows the moment of the halt, with the events that no frame has carried. */
@@ -348,7 +355,7 @@ export class ResumingCluster implements ClusterHandle {
     const { at, seq } = this.#mark.end;
     const missed = Math.min(Math.max(0, seq - this.#shownEvents), FRAME_EVENTS_MAX);
     const { world, events, views } = await this.#replayer.seek(seq, missed, 0);
-    if (this.#halt.failure !== null || this.#isStopped) this.#showStill({ now: at, world, events, views });
+    if (this.#halt.failure !== null || this.#isStopped) this.#show(this.#still({ now: at, world, events, views }));
   }
 }
 

@@ -41,6 +41,9 @@ const FAILURES = [
   ['replayer exits', /timeline's thread ended by itself/],
   ['replayer hangs', /timeline's thread failed: it has not responded/],
   ['replayer cannot-start', NO_THREADS],
+  ['router+replayer exits', /thread ended by itself/],
+  ['router+replayer hangs', /thread failed: it has not responded/],
+  ['router+replayer cannot-start', NO_THREADS],
 ] as const;
 
 for (const [failure, cause] of sample(FAILURES, 0, 1))
@@ -84,6 +87,7 @@ for (const [failure, cause] of [
   ['disk ENOSPC', /the disk is full/],
   ['node cannot-start', NO_THREADS],
   ['replayer cannot-start', NO_THREADS],
+  ['router+replayer cannot-start', NO_THREADS],
 ] as const)
   test(`a saved run that meets "${failure}" at the start leaves the window open @long`, async ({ launch, folder }) => {
     const file = join(folder, 'saved.synod');
@@ -97,6 +101,7 @@ for (const mode of ['lock-step', 'wall-clock'] as const)
     ['spawn EMFILE', /too many files are open/],
     ['program cannot-start', NO_THREADS],
     ['router cannot-start', NO_THREADS],
+    ['router+replayer cannot-start', NO_THREADS],
     ['router exits', /router's thread ended by itself/],
   ] as const)
     test(`a ${mode} program that meets "${failure}" at the start leaves the window open @long`, async ({
