@@ -46,6 +46,37 @@ test('a later run whose threads cannot be created is refused, and the open run s
   expect(await service.info()).toMatchObject({ run });
 });
 
+/** Fails the threads of a run that has made `seq` events and no frame. Its replayer does not answer. */
+async function failedBeforeFirstFrame(seq: number) {
+  const { options, clusters } = testService();
+  const replayer = options.engine.startReplayer(true);
+  const service = new ClusterService({ ...options, engine: { ...options.engine, startReplayer: () => replayer } });
+  onTestFinished(() => service.close());
+  await service.begin(defaultRunStart({ nodes: 3, seed: 1 }));
+  await service.attach();
+  const frames: Frame[] = [];
+  service.document.session.onFrame = (frame) => frames.push(frame);
+  vi.spyOn(replayer, 'load').mockReturnValue(new Promise(() => {}));
+  const threads: ClusterHandle = clusters[0]!;
+  threads.onJournal([], { end: { at: 0, seq }, digest: null });
+  threads.onFailure!(NO_THREADS);
+  return { frames, replayer };
+}
+
+const EMPTY_PAUSED_FRAME = { playback: { playing: false }, world: null, events: { count: 0 } };
+
+test('a new run that fails before its first frame is shown paused without waiting for the replayer', async () => {
+  const { frames } = await failedBeforeFirstFrame(0);
+  expect(frames).toMatchObject([EMPTY_PAUSED_FRAME]);
+});
+
+test('a run with a past is shown empty and paused only once its replayer has failed too', async () => {
+  const { frames, replayer } = await failedBeforeFirstFrame(1);
+  expect(frames).toEqual([]);
+  Object.assign(replayer, { failure: NO_THREADS }).onFailure!(NO_THREADS);
+  expect(frames).toMatchObject([EMPTY_PAUSED_FRAME]);
+});
+
 /** Starts a program on the real clock, whose threads fail after `seq` events, before any frame. */
 async function failedProgram(seq: number) {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
