@@ -14,7 +14,16 @@ import { headerInEngine } from '#features/teaching/challenge/engines.ts';
 import { eventsOf } from '../support/events.ts';
 import { SLOW } from '../support/tiers.ts';
 import { inProcess } from './in-process.ts';
-import { ENGINE_8, ENGINE_9, ENGINE_10, ENGINE_11, jsonLines, RELEASE_10, withoutWording } from './released.ts';
+import {
+  ENGINE_8,
+  ENGINE_9,
+  ENGINE_10,
+  ENGINE_11,
+  jsonLines,
+  RELEASE_10,
+  RELEASE_11,
+  withoutWording,
+} from './released.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_8, name), 'utf8');
 const EXIT_CODES = {
@@ -61,7 +70,8 @@ it.each([
   ['1.2', ENGINE_9],
   ['engine 10', ENGINE_10],
   ['1.3', RELEASE_10],
-  ['1.4', ENGINE_11],
+  ['engine 11', ENGINE_11],
+  ['1.4', RELEASE_11],
 ])('a script that uses the library of %s prints its released output', SLOW, async (_, folder) => {
   const cwd = mkdtempSync(join(tmpdir(), 'synod-released-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));

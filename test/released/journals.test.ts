@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { parseSession } from '#cluster/run-file/read-journal.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
-import { ENGINE_4, ENGINE_5, ENGINE_6, FILES, readJson } from './released.ts';
+import { ENGINE_4, ENGINE_5, ENGINE_6, FILES, readJson, RELEASE_11 } from './released.ts';
 
 interface ExpectedJournal {
   readonly branches: readonly {
@@ -57,6 +57,16 @@ it.each([
   const session = parseSession(readFileSync(join(ENGINE_6, 'data', 'sessions', file), 'utf8'), file);
   expect(session).toMatchObject({ readOnly: '', extras: { notes: notes.map((text) => ({ text })) } });
   expect(session.branches).toHaveLength(1);
+  expectExact(session);
+});
+
+it.each([
+  ['20270105T171223770Z-15788-91f68ccc.journal', 'n4 and n5 cannot choose', 2],
+  ['20270105T171945515Z-15788-9a20ad3e.journal', 'Before the kill', 1],
+])('the journal %s of 1.4.0 keeps its note and branches, and replays exactly', (file, text, branches) => {
+  const session = parseSession(readFileSync(join(RELEASE_11, 'data', 'sessions', file), 'utf8'), file);
+  expect(session).toMatchObject({ readOnly: '', extras: { notes: [{ text }] } });
+  expect(session.branches).toHaveLength(branches);
   expectExact(session);
 });
 

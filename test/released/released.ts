@@ -16,6 +16,8 @@ export const ENGINE_10 = join(root, 'test', 'released', 'engine-10');
 /** What the packaged 1.3.0 saved. */
 export const RELEASE_10 = join(ENGINE_10, 'release');
 export const ENGINE_11 = join(root, 'test', 'released', 'engine-11');
+/** What the packaged 1.4.0 saved. */
+export const RELEASE_11 = join(ENGINE_11, 'release');
 export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Returns the names of the files with this suffix, without the suffix. */

@@ -20,6 +20,7 @@ import {
   jsonLines,
   readJson,
   RELEASE_10,
+  RELEASE_11,
   TRACES_9,
   synod,
   withoutWording,
@@ -40,7 +41,7 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10, ENGINE_11];
+const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10, ENGINE_11, RELEASE_11];
 const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ...SINCE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => SINCE_9.includes(folder) || !/-restored$|^comparison-|^solution$/.test(name))
@@ -76,7 +77,7 @@ const onThreads = breadth(
 
 const LONG_RUNS = /^region-fails-|^power-cut$|^like-etcd$|^etcd-|^zookeeper-/;
 
-const EXIT_CODES = { 'raft-violation': [6], throws: [8] };
+const EXIT_CODES = { 'raft-violation': [6], throws: [8], 'no-phase-1': [6] };
 
 function expectReleased(name: string, folder: string, { code, output, errors }: CliResult): void {
   const saved = readJson<Summary>(join(folder, `${name}.json`));
