@@ -5,7 +5,7 @@
  */
 
 /** The engine version of new runs. `npm run next-engine` raises it. */
-export const ENGINE_VERSION = 11;
+export const ENGINE_VERSION = 12;
 
 /** The latest released engine version. Events can change only in a later one, which is called open. */
 export const ENGINE_PINNED = 11;
