@@ -29,7 +29,7 @@ export function refuseValue(name: string, expected: string, given: unknown): nev
 
 /** Returns the names of a command's options, less `json`: a result is always data. */
 export function optionsOf({ options }: CommandDeclaration, ...without: string[]): string[] {
-  return Object.keys(options).filter((name) => name !== 'json' && !without.includes(name));
+  return Object.keys(options).filter((name) => name !== 'json' && !options[name]!.negates && !without.includes(name));
 }
 
 /** An option's value as it would be typed on the command line. */
@@ -42,9 +42,10 @@ export function parseOptions<Request>(
   operands: readonly string[] = [],
 ): Request {
   const given = options.flatMap(([key, typed]): GivenOption[] => {
-    const { value } = command.options[key]!;
+    const { value, fallback } = command.options[key]!;
     if (value !== null) return [[key, value.parse(typed, key)]];
-    return isSwitchedOn(typed, key) ? [[key, true]] : [];
+    const isOn = isSwitchedOn(typed, key);
+    return isOn || fallback === true ? [[key, isOn]] : [];
   });
   return command.request(given, operands);
 }

@@ -9,6 +9,8 @@ export interface OptionDeclaration<T> {
   readonly fallback: T;
   /** The key of the option that this one is short for, and whose value it sets. */
   readonly sets?: string;
+  /** Whether this flag switches the option that it `sets` off. */
+  readonly negates?: true;
 }
 
 export function option<T>(value: ValueParser<T>, help: string): OptionDeclaration<T | null>;
@@ -19,6 +21,18 @@ export function option<T>(value: ValueParser<T>, help: string, fallback: T | nul
 
 export function flag(help: string): OptionDeclaration<boolean> {
   return { value: null, help, fallback: false };
+}
+
+/**
+ * Declares a flag that is on by default, and its `--no-` form.
+ * @param accepts what passes once it is off, such as "a search that gave up"
+ */
+export function requirement<const Key extends string>(key: Key, accepts: string) {
+  const off = `no${key[0]!.toUpperCase()}${key.slice(1)}`;
+  return {
+    [off]: { ...flag(`accept ${accepts}`), sets: key, negates: true },
+    [key]: { ...flag('do not accept it; this is the default'), fallback: true },
+  } as Record<Key, OptionDeclaration<boolean>>;
 }
 
 /** The key `untilEvent` declares `--until-event`. */
@@ -76,13 +90,13 @@ export function defineCommand<O extends OptionDeclarations, const Request>(
         values[key] = options[key]!.value?.repeats && given.has(key) ? [values[key], parsed].flat() : parsed;
         given.add(key);
       }
-      for (const [key, { sets }] of Object.entries(options)) {
+      for (const [key, { sets, negates }] of Object.entries(options)) {
         if (sets === undefined) continue;
         if (given.has(key) && given.has(sets))
           throw new UsageError(
             (flag) => `${flag(kebabCase(key))} does not go with ${flag(kebabCase(sets))}: give one of them`,
           );
-        if (given.has(key)) values[sets] = values[key];
+        if (given.has(key)) values[sets] = negates ? false : values[key];
         delete values[key];
       }
       return request(values as OptionValues<O>, operands, (key) => given.has(key));

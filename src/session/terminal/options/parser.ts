@@ -65,7 +65,9 @@ function normalizeArguments(args: readonly string[], options: OptionDeclarations
     const key = index < end ? matchName(name, Object.keys(options)) : undefined;
     if (key === undefined) return argument;
     const long = flagOf(key);
-    if (options[key]!.value === null) return inline === undefined || isSwitchedOn(inline, long) ? long : [];
+    const { value, fallback } = options[key]!;
+    const off = fallback === true ? long.replace('--', '--no-') : [];
+    if (value === null) return inline === undefined || isSwitchedOn(inline, long) ? long : off;
     if (inline !== undefined) return `${long}=${inline}`;
     // Commander would take `--out --json` for a file called --json.
     const next = args[index + 1] ?? '';
