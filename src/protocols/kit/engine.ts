@@ -46,6 +46,9 @@ export const ENGINE_LAST_UNNAMED = 5;
 /** The last engine that defaulted to the `deep` fuzz plan, and had no `full` plan. */
 export const ENGINE_DEEP_DEFAULT = 5;
 
+/** The last engine with which `synod fuzz --seed` defaulted to the `basic` plan. */
+export const ENGINE_SEED_CHOOSES_PLAN = 11;
+
 /** The first engine with challenges. */
 export const ENGINE_CHALLENGES = 5;
 

@@ -20,7 +20,7 @@ export function commandLineOf(
 ): string {
   const scope = { nodes, only: only?.join(',') };
   const target = program
-    ? { ...optionsOf(program, windows), ...scope, plan: plan === 'basic' ? null : plan }
+    ? { ...optionsOf(program, windows), ...scope, plan }
     : { protocol, mutant, ...scope, plan };
   const options = Object.entries({ ...target, seed, runs: 1 });
   return [

@@ -114,10 +114,11 @@ describe('aimed faults', () => {
     expect(explained(violation, executed).text).toMatch(/restarted in term 0\n.*came back as \(follower, term 0,/s);
   });
 
-  it('are the default, but not with --seed alone', () => {
+  it('are the default, also with --seed', () => {
     const read = (line: string) => readArguments(line.split(' ').slice(1));
     expect(read('synod fuzz --program a')).toMatchObject({ plan: 'full' });
-    expect(read('synod fuzz --program a --seed 7')).toMatchObject({ plan: 'basic', runs: 100 });
+    expect(read('synod fuzz --program a --seed 7')).toMatchObject({ plan: 'full', seed: 7 });
+    expect(read(commandLineOf({ ...requestOf(), plan: 'basic' }, 7, false))).toMatchObject({ plan: 'basic' });
     expect(read(commandLineOf(requestOf(), 7, false))).toMatchObject({ plan: 'full', seed: 7 });
   });
 });

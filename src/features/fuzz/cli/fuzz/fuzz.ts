@@ -33,6 +33,7 @@ import { printedNotices } from '#features/programs/cli/notices.ts';
 export async function fuzz(given: FuzzOptions): Promise<number> {
   const resume = await loadResume(given.resume);
   const options = optionsForResume(resume, given);
+  if (options.plan !== given.plan) warn(`${resume.folder} keeps the plan ${options.plan}, with which it was begun.`);
   const [request, signal] = [{ ...shardRequestOf(options), engine: resume.engine }, interruptSignal()];
   const { program, protocol, nodes = PROGRAM_NODES_DEFAULT } = request;
   if (program === undefined) return runAll(options, request, resume, signal);
@@ -59,10 +60,6 @@ async function runAll(
 ): Promise<number> {
   const { out, json } = options;
   if (out !== null) await makeFolder(out);
-  if (options.isPlanImplied)
-    process.stderr.write(
-      'A --seed without --plan uses the basic plan. Add --plan full for harder schedules and more checks.\n',
-    );
   const begun = performance.now();
   const lines: FuzzFinding[] = [];
   /** Serialises the saving of findings. */

@@ -47,7 +47,8 @@ export const fuzzCommand = declareCommand(
       ),
       plan: option(
         choice(fuzzPlans),
-        'basic strikes at random, deep also aims its faults, full adds non-voting members, regions and given states; by default full, but basic with --seed',
+        'basic strikes at random, deep also aims its faults, full adds non-voting members, regions and given states',
+        FUZZ_PLAN_DEFAULT,
       ),
       nodes: { ...clusterOptions.nodes, help: 'number of servers; by default random' },
       mutant,
@@ -90,9 +91,7 @@ export const fuzzCommand = declareCommand(
       throw new UsageError(`${flagOf(misplaced)} ${command === null ? 'needs' : 'cannot be used with'} --program`);
     const protocol = command === null ? (values.protocol ?? PROTOCOL_DEFAULT) : PROGRAM;
     if (command === null) asOption(() => fuzzProfileOf(protocol));
-    // `--seed` without `--plan` implies the basic plan, so that older command lines give the same runs.
-    const isPlanImplied = values.plan === null && isGiven('seed');
-    const plan = values.plan ?? (isPlanImplied ? 'basic' : FUZZ_PLAN_DEFAULT);
+    const { plan } = values;
     const programRuns = plan === 'basic' ? PROGRAM_RUNS_BASIC : PROGRAM_RUNS;
     const runs = command === null || isGiven('runs') ? values.runs : programRuns;
     checkSeeds('--runs', values.seed, runs);
@@ -109,9 +108,8 @@ export const fuzzCommand = declareCommand(
       ...(without && { without }),
       runs,
       protocol,
-      plan,
-      isPlanImplied,
-      isPlanGiven: values.plan !== null,
+      isPlanGiven: isGiven('plan'),
+      isSeedGiven: isGiven('seed'),
       mutant: mutantOf(protocol, values.mutant),
       ...(only !== null && { only: checksOf(protocol, plan, only, mutantOf(protocol, values.mutant)) }),
       shrink: !noShrink,

@@ -1,4 +1,4 @@
-import { ENGINE_DEEP_DEFAULT } from '#protocols/kit/engine.ts';
+import { ENGINE_DEEP_DEFAULT, ENGINE_SEED_CHOOSES_PLAN } from '#protocols/kit/engine.ts';
 import * as z from 'zod';
 import type { FuzzRequest } from '../../job.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
@@ -8,17 +8,19 @@ import { checksOf, type FuzzOptions } from './options.ts';
 import { operationsOf, rounded, summarySchema, type FuzzFinding, type FuzzSummary } from './report.ts';
 
 /**
- * Adapts the options to a `--resume` folder that was begun with engine 5 or earlier, which keeps `deep` as the default
- * fuzz plan.
+ * Adapts the options to a `--resume` folder of an older engine, so that the command which began the folder continues
+ * with the plan that it had then.
  * @throws UsageError if the user asked for a plan that the folder's engine does not have.
  */
 export function optionsForResume({ folder, engine }: Resume, options: FuzzOptions): FuzzOptions {
-  if (engine > ENGINE_DEEP_DEFAULT || ['basic', 'deep'].includes(options.plan)) return options;
-  if (options.isPlanGiven)
+  const lacksFull = engine <= ENGINE_DEEP_DEFAULT;
+  if (options.isPlanGiven && lacksFull && options.plan === 'full')
     throw new UsageError(
       `--resume: ${folder} was begun with engine ${engine}, which has no plan ${options.plan}. Choose another folder`,
     );
-  return { ...options, plan: 'deep', ...(options.only && { only: checksOf(options.protocol, 'deep', options.only) }) };
+  const plan = options.isSeedGiven && engine <= ENGINE_SEED_CHOOSES_PLAN ? 'basic' : lacksFull ? 'deep' : null;
+  if (options.isPlanGiven || plan === null) return options;
+  return { ...options, plan, ...(options.only && { only: checksOf(options.protocol, plan, options.only) }) };
 }
 
 export function shardRequestOf({

@@ -14,7 +14,7 @@ import {
   summaryOf,
   type FuzzSummary,
 } from '#features/fuzz/cli/fuzz/report.ts';
-import { fuzzShards, mergedSummary, shardRequestOf } from '#features/fuzz/cli/fuzz/shard.ts';
+import { fuzzShards, mergedSummary, optionsForResume, shardRequestOf } from '#features/fuzz/cli/fuzz/shard.ts';
 import { parseShard, wholeJob } from '#session/terminal/jobs/shards.ts';
 import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
 import { runJobInline } from '#test/support/jobs.ts';
@@ -38,12 +38,24 @@ test.each([
   [['--protocol', 'multipaxos', '--runs', '5', '--seed', '9'], { protocol: 'multipaxos', runs: 5, seed: 9 }],
   [['--mutant', 'quorum-of-one', '--nodes', '3', '--no-shrink'], { mutant: 'quorum-of-one', nodes: 3, shrink: false }],
   [['--shard', '2/3', '--out', 'found', '--json'], { shard: { index: 2, of: 3 }, out: 'found', json: true }],
-  [[], { plan: 'full', isPlanImplied: false }],
-  [['--seed', '1'], { plan: 'basic', isPlanImplied: true }],
-  [['--seed', '1', '--plan', 'deep'], { plan: 'deep', isPlanImplied: false }],
-  [['--plan', 'basic', '--only', 'Agreement'], { plan: 'basic', isPlanImplied: false, only: ['Agreement'] }],
+  [[], { plan: 'full' }],
+  [['--seed', '1'], { plan: 'full' }],
+  [['--seed', '1', '--plan', 'deep'], { plan: 'deep' }],
+  [['--plan', 'basic', '--only', 'Agreement'], { plan: 'basic', only: ['Agreement'] }],
   [['--threads', '2'], { threads: 2 }],
 ])('fuzz %j is parsed', (args, options) => expect(fuzzCommand.read(args)).toMatchObject({ ...usual, ...options }));
+
+test.each([
+  [12, '--seed 3', 'full'],
+  [11, '--seed 3', 'basic'],
+  [11, '--seed 3 --plan full', 'full'],
+  [11, '--runs 9', 'full'],
+  [5, '--seed 3', 'basic'],
+  [5, '--runs 9', 'deep'],
+])('a resume folder of engine %i continues %s with the plan %s', (engine, args, plan) => {
+  const options = fuzzCommand.read(args.split(' ')) as FuzzOptions;
+  expect(optionsForResume({ folder: 'progress', engine, build: null }, options).plan).toBe(plan);
+});
 
 test('--list-mutants and --merge are parsed as separate commands', () => {
   expect(fuzzCommand.read(['--list-mutants', '--json'])).toEqual({ type: 'list-mutants', protocol: null, json: true });
