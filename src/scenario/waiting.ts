@@ -31,6 +31,8 @@ export interface UnrunCommands {
   readonly timed: readonly string[];
   /** A sentence for each crash whose point did not come. */
   readonly crashes: readonly string[];
+  /** A sentence for each command that was impossible when it was due. A trace's step has its own message. */
+  readonly skipped: readonly string[];
 }
 
 /** @param end the virtual time at which `progress` was taken, µs */
@@ -59,6 +61,11 @@ export function unrunCommands({ header, journal }: Run, progress: ScriptProgress
       ),
     ),
     timed: limited(left.flatMap(late)),
+    skipped: limited(
+      journal.flatMap(({ at, command, refused }) =>
+        refused && command.type !== 'step' ? `${nameOfCommand(command)} at ${timeText(at)} was skipped` : [],
+      ),
+    ),
     crashes: progress.crashes.map(
       ({ node, point }) => `"crash ${nameOf(node)}" never struck: its point, ${point}, had not come by the end`,
     ),

@@ -15,7 +15,11 @@ import { completionCommand } from './completion/options.ts';
 
 const core = [
   subcommand(appCommand, { run: app }),
-  subcommand(runCommand, { out: 'run', run: async (request) => (await import('./run/run.ts')).run(request) }),
+  subcommand(runCommand, {
+    out: 'run',
+    givesVerdict: true,
+    run: async (request) => (await import('./run/run.ts')).run(request),
+  }),
   subcommand(libraryCommand, {
     out: 'text',
     async run({ out, text }) {

@@ -28,7 +28,18 @@ import { fileProblemText } from '#cluster/run-file/error.ts';
 /** The start of the path of a field in a scenario's only command. */
 const COMMAND_FIELD = /^commands\[0\]\.?/;
 
-const OPTIONS = ['seed', 'loss', 'latency', 'transport', 'only', 'strict', 'onEvent'];
+const OPTIONS = [
+  'seed',
+  'loss',
+  'latency',
+  'transport',
+  'only',
+  'strict',
+  'onEvent',
+  'requireComplete',
+  'requireEvidence',
+  'requireCommands',
+];
 
 /**
  * Starts the cluster of a scenario, paused at time 0. The scenario's own commands run when they are due.

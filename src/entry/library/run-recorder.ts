@@ -1,4 +1,6 @@
-import { conclude, endingOf, strictExitCode } from '#session/terminal/run/conclude.ts';
+import { asOption } from '#scenario/judge/verdict.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
+import { endingOf } from '#session/terminal/run/conclude.ts';
 import type { DriveListener, DriveResult } from '#session/terminal/drive/drive.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
@@ -27,6 +29,8 @@ export class RunRecorder implements DriveListener {
     this.#report = new RunReport(header, {
       title,
       expected,
+      demands: request,
+      spell: asOption,
       json: true,
       only: onEvent ? (request.only ?? ['all']) : [],
       write,
@@ -46,14 +50,13 @@ export class RunRecorder implements DriveListener {
 
   /** @param remarks the warnings about the scenario, and about the start of its program */
   result(driven: DriveResult, remarks: readonly string[]): RunResult {
-    const { strict, out } = this.#request;
-    const ending = endingOf(this.#report, driven, this.#request);
-    const code = conclude(this.#report, out === null ? ending : { ...ending, file: out });
+    const { out } = this.#request;
+    const judged = endingOf(this.#report, driven, this.#request);
+    const ending = { ...judged, findings: { ...judged.findings, warnings: remarks } };
+    const exitCode = exitCodeFor(this.#report.end(out === null ? ending : { ...ending, file: out }));
     // Parsing also copies the summary, which shares objects with a run that may continue.
     const summary = JSON.parse(this.#printed) as ReturnType<RunReport['summary']>;
-    const isOpen = summary.expectations.some(({ state }) => state === 'open');
     const warnings = [...remarks, ...summary.warnings];
-    const exitCode = strict || isOpen ? strictExitCode(code, warnings) : code;
     return { ...summary, digest: driven.digest, exitCode, seed: driven.run.header.seed, warnings };
   }
 

@@ -47,6 +47,19 @@ export interface RunEvent {
   readonly [field: string]: unknown;
 }
 
+/** The verdict behind an exit code. */
+interface Conclusion {
+  readonly state: 'passed' | 'failed' | 'incomplete' | 'interrupted';
+  /** The gravest kind of failure; null unless the state is `failed`. */
+  readonly failure: 'violation' | 'program' | 'diverged' | 'broken' | null;
+  /** What was not judged, or had nothing to judge. */
+  readonly missing: readonly string[];
+  /** The same, where an option has accepted it. */
+  readonly accepted: readonly string[];
+  /** The last line that the command prints. */
+  readonly text: string;
+}
+
 interface Strictness {
   /** Gives exit code 7 instead of 0 if there is any warning. */
   readonly strict?: boolean;
@@ -64,6 +77,12 @@ export interface ClusterOptions extends Strictness {
   /** The kinds of event that `onEvent` receives, as `synod help run` names them; by default all. */
   readonly only?: readonly string[];
   readonly onEvent?: (event: RunEvent) => void;
+  /** `false` accepts an expectation or a part of the run that was not judged. */
+  readonly requireComplete?: boolean;
+  /** `false` accepts an expectation or a history that had nothing to judge. */
+  readonly requireEvidence?: boolean;
+  /** `false` accepts a command of a scenario with expectations that never ran. */
+  readonly requireCommands?: boolean;
 }
 
 interface Cancellable {
@@ -106,8 +125,10 @@ export interface RunOptions extends ClusterOptions, ProgramOptions, WithoutScena
   readonly speed?: number | string;
   /** A thread and a disk per node, or all in memory, which is the default. Both give the same events. */
   readonly host?: 'threads' | 'inline';
-  /** Gives exit code 7 if the program stops serving. */
+  /** `false` accepts a program that stops serving. */
   readonly requireService?: boolean;
+  /** `false` accepts a program that decides values without the labels for the rules of Paxos. */
+  readonly requireLabels?: boolean;
   /** Gives exit code 7 unless a write succeeds after the last fault. */
   readonly requireRecovery?: boolean;
 }
@@ -231,8 +252,9 @@ interface AnswerCounts {
 /** The summary of `synod run --json`. Times are virtual µs. Servers are numbered from 1, and clients from 16. */
 export interface RunResult {
   readonly type: 'summary';
-  /** That of `synod run`, but 7 instead of 0 while an expectation is open. */
+  /** That of `synod run`. */
   readonly exitCode: number;
+  readonly conclusion: Conclusion;
   readonly seed: number;
   readonly at: number;
   readonly events: number;
@@ -365,7 +387,7 @@ export interface RunResult {
     readonly invoked: number;
     readonly returned: number;
   };
-  /** For a built-in protocol with clients. It affects `exitCode` only through an expectation. */
+  /** For a built-in protocol with clients. */
   readonly linearizability?: 'linearizable' | 'violation' | 'unknown' | 'none';
   readonly service: {
     readonly answered: number;

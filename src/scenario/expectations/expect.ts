@@ -12,7 +12,13 @@ import { isClient, type AnyProtocol, type NodeId } from '#protocols/kit/protocol
 import type { ObservedRun, ObserverState } from '#cluster/script/observer-state.ts';
 import { checksNotRun } from '#cluster/checks/not-run.ts';
 import { whyNotEvaluated } from './evaluated.ts';
-import { isAboutLinearizability, type Expectation, type ExpectationSubject } from './expectations.ts';
+import {
+  coversHistory,
+  isAboutAnyCheck,
+  isAboutLinearizability,
+  type Expectation,
+  type ExpectationSubject,
+} from './expectations.ts';
 import { Evidence, type EvidenceState } from '../judge/evidence.ts';
 import { HistoryJudge } from '../judge/history-verdict.ts';
 import { plural } from '#util/plural.ts';
@@ -61,6 +67,8 @@ interface ExpectationCase {
   anchors: number;
   /** When the expectation's time window opened, µs. */
   opensAt: number;
+  /** The number of events by then. */
+  opensSeq: number;
   /** The last instant of the expectation's time window, µs; null until the window opens. */
   deadline: number | null;
   /** Occurrences of the subject within the window, and the time of the last, µs. */
@@ -97,6 +105,7 @@ const CHANGES_KNOWLEDGE: ReadonlySet<RunEvent['type']> = new Set(['chosen', 'dec
 export class ExpectationJudge {
   private readonly until: number;
   private readonly protocol: string;
+  private readonly hasClients: boolean;
   private readonly observer: Observer;
   private readonly cases: readonly ExpectationCase[];
   private open: ExpectationCase[];
@@ -141,6 +150,7 @@ export class ExpectationJudge {
     this.seq = from?.place.seq ?? 0;
     this.isInStep = from?.isInStep ?? false;
     this.protocol = protocol.name;
+    this.hasClients = run.clients > 0;
     this.hintAt = (event) => (unplaced === undefined ? null : strayHint(event, protocol, unplaced));
     this.hint = from?.hint ?? null;
     this.finalStep = finalStep;
@@ -160,12 +170,13 @@ export class ExpectationJudge {
         since: 0,
         anchors: 0,
         opensAt: start?.at ?? 0,
+        opensSeq: start?.seq ?? 0,
         deadline: expectation.after === null ? this.deadlineFrom(start?.at ?? 0, expectation) : null,
         occurred: 0,
         lastAt: 0,
         lastStep: 0,
       }));
-    const needsHistory = list.some((one) => isAboutLinearizability(one) || isAboutAnyCheck(one));
+    const needsHistory = list.some(coversHistory);
     this.history = needsHistory
       ? (from?.history?.fork() ?? new HistoryJudge(CALLS_MAX, protocol.name === PROGRAM))
       : null;
@@ -326,6 +337,7 @@ export class ExpectationJudge {
       one.anchors += this.observer.countIn(after.pattern, event);
       if (one.anchors < after.count) return;
       one.opensAt = event.at;
+      one.opensSeq = event.seq + 1;
       one.deadline = this.deadlineFrom(event.at, one.expectation);
       // Knowledge is a state, which may hold from the window's first moment.
       if (subject.type !== 'all-know') return;
@@ -374,11 +386,6 @@ export class ExpectationJudge {
     if (basis !== undefined) return { restsOn: basis };
     if (this.start !== undefined && this.seq === 0 && end <= this.start.at + 1)
       return { warning: 'tests nothing, because no time passes in this step: give it "for" or "until"' };
-    const history = isAboutAnyCheck(expectation) && occurred === 0 ? this.history!.verdict() : null;
-    if (history?.verdict === 'violation' && !this.cases.some((other) => isAboutLinearizability(other.expectation))) {
-      one.toldHistory = history.verdict;
-      return { warning: `does not cover ${LINEARIZABILITY}, and ${history.why}` };
-    }
     const span = !this.isByHand
       ? `for ${watched}`
       : after === null
@@ -390,11 +397,12 @@ export class ExpectationJudge {
   private decideAtEnd(one: ExpectationCase, until: number): void {
     if (isAboutLinearizability(one.expectation)) return this.judgeHistory(one);
     const { subject, after, within } = one.expectation;
+    if (isAboutAnyCheck(one.expectation) && this.countWrongReplies(one)) return;
     if (this.protocol === PROGRAM && subject.type === 'occurs' && one.occurred === 0) {
       const { pattern } = subject;
       // For a user's program, an expectation about any violation also covers linearizability. Most programs report no
       // commits, so linearizability is their only check.
-      if (isAboutAnyCheck(one.expectation)) return this.judgeHistory(one);
+      if (isAboutAnyCheck(one.expectation) && !hasWindow(one.expectation)) return this.judgeHistory(one);
       const why = whyUnchecked({ protocol: this.protocol, chosenCount: this.chosen.size });
       if (why !== null && ['violated', 'conflict'].includes(pattern.type))
         return this.decide(one, 'not-evaluated', why);
@@ -427,6 +435,19 @@ export class ExpectationJudge {
     }
   }
 
+  /** Counts a history that went wrong within the window as one violation. @returns whether that decides the case */
+  private countWrongReplies(one: ExpectationCase): boolean {
+    if (!this.hasClients || one.deadline === null) return false;
+    const { verdict, why } = this.history!.verdict();
+    const { min, max } = boundsOf(one.expectation.subject);
+    if (verdict === 'unknown') this.decide(one, 'not-evaluated', why);
+    else if (verdict !== 'violation' || (one.opensSeq > 0 && this.history!.isViolatedBefore(one.opensSeq)))
+      return false;
+    else this.decide(one, ++one.occurred >= min && one.occurred <= (max ?? Infinity) ? 'met' : 'broken', why);
+    one.toldHistory = verdict;
+    return true;
+  }
+
   /** Checks the client history for linearizability at the end of the scenario. */
   private judgeHistory(one: ExpectationCase): void {
     const { subject, after, within } = one.expectation;
@@ -448,9 +469,13 @@ export class ExpectationJudge {
    * repair that. The search is too slow to follow every reply.
    */
   checkReplies(): void {
-    const waiting = this.open.filter(({ expectation }) => isAboutLinearizability(expectation));
+    const waiting = this.open.filter(({ expectation }) => this.hasClients && coversHistory(expectation));
     if (waiting.length === 0 || this.history!.verdict().verdict !== 'violation') return;
-    for (const one of waiting) this.judgeHistory(one);
+    for (const one of waiting) {
+      const { min, max } = boundsOf(one.expectation.subject);
+      if (isAboutLinearizability(one.expectation)) this.judgeHistory(one);
+      else if (one.occurred + 1 >= (max === null ? min : max + 1)) this.countWrongReplies(one);
+    }
     this.dropDecided();
   }
 
@@ -503,11 +528,7 @@ function namesCheck({ subject, after }: Expectation): boolean {
   return types.includes('violated') || types.includes('conflict');
 }
 
-/** Whether the expectation is about any violation in the whole run. */
-function isAboutAnyCheck({ subject, after, within }: Expectation): boolean {
-  if (subject.type !== 'occurs' || after !== null || within !== null) return false;
-  return subject.pattern.type === 'violated' && subject.pattern.check === null;
-}
+const hasWindow = ({ after, within }: Expectation): boolean => after !== null || within !== null;
 
 function boundsOf(subject: ExpectationSubject): { readonly min: number; readonly max: number | null } {
   return subject.type === 'occurs' ? subject : { min: 1, max: null };

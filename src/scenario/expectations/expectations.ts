@@ -74,6 +74,13 @@ export function isAboutLinearizability({ subject }: Expectation): boolean {
   return subject.type === 'occurs' && subject.pattern.type === 'violated' && subject.pattern.check === LINEARIZABILITY;
 }
 
+/** Whether it is about `a check violated`, which covers the check of what clients saw. */
+export function isAboutAnyCheck({ subject }: Expectation): boolean {
+  return subject.type === 'occurs' && subject.pattern.type === 'violated' && subject.pattern.check === null;
+}
+
+export const coversHistory = (one: Expectation): boolean => isAboutLinearizability(one) || isAboutAnyCheck(one);
+
 /** Returns the servers and clients that an expectation waits for. */
 export function nodesNamedIn({ subject, after }: Expectation): NodeId[] {
   const named = (pattern: Pattern): (NodeId | null)[] => [

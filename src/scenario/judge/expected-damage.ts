@@ -1,6 +1,6 @@
 /** Decides whether an expected violation explains a history that is not linearizable. */
 import type { RunEvent } from '#cluster/events/events.ts';
-import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations/expectations.ts';
+import { coversHistory, expectsViolation, type Expectation } from '../expectations/expectations.ts';
 import type { HistoryJudge } from './history-verdict.ts';
 
 /** The checks that fail when committed data is lost, forked or wrongly applied. The others guard rules that clients cannot see. */
@@ -32,7 +32,7 @@ export class ExpectedDamage {
 
   /** Damage explains only the replies that come after it. */
   covers(history: HistoryJudge): boolean {
-    if (this.#expected.some(isAboutLinearizability)) return true;
+    if (this.#expected.some(coversHistory)) return true;
     return this.#damage !== null && this.#expected.some(isAboutData) && !history.isViolatedBefore(this.#damage);
   }
 }

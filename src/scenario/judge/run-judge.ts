@@ -1,6 +1,6 @@
 /**
  * The verdict on a run, for `run`, `replay`, `compare`, the library, lessons and challenges: its expectations, its history,
- * and what it left untested. With `--strict`, any warning fails the run.
+ * and what it left untested.
  */
 import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
@@ -11,6 +11,8 @@ import { protocolOf } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ExpectationJudge, type Expected } from '../expectations/expect.ts';
 import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations/expectations.ts';
+import { brokenIn, gapsIn, warningsOf } from './expectation-findings.ts';
+import type { Failure, Gap } from './verdict.ts';
 import { ExpectedDamage } from './expected-damage.ts';
 import { HistoryJudge, SUMMARY_CALLS_MAX, type HistoryVerdict } from './history-verdict.ts';
 
@@ -22,7 +24,7 @@ export interface RunVerdict {
   readonly history: HistoryVerdict | undefined;
   /** Whether an expected violation explains wrong replies, also those that are still to come. */
   readonly excusesHistory: boolean;
-  /** Warnings about what looks like a success. */
+  /** What the verdicts on expectations lack, such as evidence. */
   readonly doubts: readonly string[];
   /** Those, and a warning for everything that has no verdict. */
   readonly warnings: readonly string[];
@@ -70,15 +72,10 @@ export class RunJudge {
   verdict(): RunVerdict {
     const expectations = this.expectations.states();
     const history = this.history.verdict();
-    // A program's history decides its outcome, and so needs a warning only where an expected violation would hide it.
-    const isInOutcome = this.#isProgram && !(this.expectsViolation && history.verdict === 'violation');
-    const isTold = isInOutcome || this.expectations.tellsHistory(history.verdict);
+    const isTold = this.#isProgram || this.expectations.tellsHistory(history.verdict);
     const excusesHistory = this.#hasClients && this.#expectedDamage.covers(this.history);
     const unexplained = history.verdict === 'violation' && !excusesHistory && !isTold ? [NOT_LINEARIZABLE] : [];
-    const doubts = [
-      ...expectations.flatMap((one) => (one.warning === undefined ? [] : warningsOf(one))),
-      ...unexplained,
-    ];
+    const doubts = expectations.flatMap((one) => (one.warning === undefined ? [] : warningsOf(one)));
     // A forewarning that came true has the line in the file.
     const placed = expectations.flatMap((one, index) => {
       if (one.warning === undefined) return [];
@@ -97,13 +94,30 @@ export class RunJudge {
       warnings: [...placed, ...unexplained, ...unjudged],
     };
   }
-}
 
-/** Returns the warning about an expectation at the end of its run, if it has one. */
-export function warningsOf({ text, state, why, warning }: ExpectationState): string[] {
-  if (state === 'open') return [`"${text}" was not judged: the run ended before the scenario's end`];
-  if (state === 'not-evaluated') return [`"${text}" was not judged: ${why}`];
-  return warning === undefined ? [] : [`"${text}" ${warning}`];
+  /**
+   * Returns what fails the run, and what it left unjudged. Tell `expectations` first how far the run has come.
+   * @param violations those of the live checks
+   * @param missed a clause for each command that was skipped, refused or never ran
+   */
+  findings(
+    violations: readonly { readonly check: string }[],
+    missed: readonly string[] = [],
+  ): { readonly failures: Failure[]; readonly gaps: Gap[] } {
+    const states = this.expectations.states();
+    const history = this.#hasClients ? this.history.verdict() : null;
+    const failures = brokenIn(states);
+    const gaps = gapsIn(states);
+    if (violations.length > 0 && !this.expectsViolation)
+      failures.push({ kind: 'violation', text: `${violations[0]!.check} was violated` });
+    if (history?.verdict === 'violation' && !this.#expectedDamage.covers(this.history))
+      failures.push({ kind: 'violation', text: history.why });
+    if (history?.verdict === 'unknown' && !this.expectations.tellsHistory('unknown'))
+      gaps.push({ text: `what clients saw was not checked: ${history.why}`, requirement: 'requireComplete' });
+    // Expectations are written for the run that all the commands make.
+    if (states.length > 0) gaps.push(...missed.map((text): Gap => ({ text, requirement: 'requireCommands' })));
+    return { failures, gaps };
+  }
 }
 
 /** The warning of a command that plays a file without judging it. @param player such as "A sweep" */

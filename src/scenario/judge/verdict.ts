@@ -9,9 +9,14 @@ const FAILURE_KINDS = ['violation', 'program', 'diverged', 'broken'] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** What a pass needs. Each is an option that is on by default, and the user can switch it off by name. */
-export type Requirement = 'requireComplete' | 'requireEvidence' | 'requireService' | 'requireLabels';
+export type Requirement =
+  | 'requireComplete'
+  | 'requireEvidence'
+  | 'requireCommands'
+  | 'requireService'
+  | 'requireLabels';
 
-/** Every `text` is a clause that can follow "Failed:" or "Incomplete:", without a full stop. */
+/** Every `text` is a clause that can follow "Failed:" or "Incomplete:". */
 export interface Failure {
   readonly kind: FailureKind;
   readonly text: string;
@@ -71,7 +76,7 @@ export function decide(
     text,
   });
   const [worst] = FAILURE_KINDS.flatMap((kind) => failures.filter((failure) => failure.kind === kind));
-  if (worst !== undefined) return conclusion('failed', `Failed: ${worst.text}.`, worst.kind);
+  if (worst !== undefined) return conclusion('failed', `Failed: ${clauseOf(worst.text)}.`, worst.kind);
   if (open.length > 0 && interrupted) return conclusion('interrupted', `Interrupted: ${joined(missing)}.`);
   if (open.length > 0) {
     const needed = [...new Set(open.map(({ requirement }) => requirement))];
@@ -79,14 +84,25 @@ export function decide(
     const way = options.length > 0 ? ` To accept that, give ${options.join(' and ')}.` : '';
     return conclusion('incomplete', `Incomplete: ${joined(missing)}.${way}`);
   }
-  if (demands.strict && warnings.length > 0) {
-    const clauses = warnings.map((warning) => warning.replaceAll(/\s*\n\s*/g, ' ').replace(/\.$/, ''));
-    return conclusion('incomplete', `Incomplete: --strict accepts no warning. ${joined(clauses)}.`);
+  // The user has accepted these by name.
+  const others = warnings.filter((warning) => !accepted.includes(warning));
+  if (demands.strict && others.length > 0) {
+    return conclusion('incomplete', `Incomplete: --strict accepts no warning. ${joined(others)}.`);
   }
   return conclusion('passed', `Passed: ${passed}.${accepted.length > 0 ? ` Accepted: ${joined(accepted)}.` : ''}`);
 }
 
-const asFlag = (requirement: Requirement): string => `--no-${kebabCase(requirement)}`;
+/** Joins the findings of a result's parts. */
+export function allFindings(parts: readonly Findings[]): Required<Findings> {
+  return {
+    failures: parts.flatMap(({ failures = [] }) => failures),
+    gaps: parts.flatMap(({ gaps = [] }) => gaps),
+    warnings: parts.flatMap(({ warnings = [] }) => warnings),
+    interrupted: parts.some(({ interrupted }) => interrupted),
+  };
+}
+
+export const asFlag = (requirement: Requirement): string => `--no-${kebabCase(requirement)}`;
 
 /** How a caller of the library switches a requirement off. */
 export const asOption = (requirement: Requirement): string => `${requirement}: false`;
@@ -95,7 +111,9 @@ function textsOf(gaps: readonly Gap[]): string[] {
   return [...new Set(gaps.map(({ text }) => text))];
 }
 
+const clauseOf = (text: string): string => text.replaceAll(/\s*\n\s*/g, ' ').replace(/\.$/, '');
+
 function joined(clauses: readonly string[]): string {
   const others = clauses.length - NAMED_MAX;
-  return [...clauses.slice(0, NAMED_MAX), ...(others > 0 ? [`and ${others} more`] : [])].join('; ');
+  return [...clauses.slice(0, NAMED_MAX).map(clauseOf), ...(others > 0 ? [`and ${others} more`] : [])].join('; ');
 }

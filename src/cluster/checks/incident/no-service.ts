@@ -23,9 +23,9 @@ export function unservedKinds(calls: readonly Call[]) {
   return Object.entries(requestTypes).flatMap(([type, name]) => {
     const tries = calls.filter(({ operation }) => operation.type === type);
     const { invoked, answered, succeeded } = countAnswers(tries);
-    return succeeded > 0
-      ? []
-      : [{ name, tries, isTried: answered === 0 ? invoked >= TRIES_MIN : answered >= ANSWERS_MIN }];
+    // Every answer is checked for linearizability, so a store that answers all tries is right to say no to them.
+    const isTried = invoked - answered >= TRIES_MIN && (answered === 0 || answered >= ANSWERS_MIN);
+    return succeeded > 0 ? [] : [{ name, tries, isTried }];
   });
 }
 

@@ -2,6 +2,7 @@ import { firstEvents } from '#cluster/events/packed-events.ts';
 import { refusalText } from '#cluster/script/script.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { programOf } from '#protocols/program/config.ts';
+import { printableLine } from '#util/printable.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
 import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
 import { whyNoProposal } from '#cluster/commands/no-proposal.ts';
@@ -15,7 +16,7 @@ import { readRuns } from '#session/terminal/files/clusters.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
 import { watchOf, type DigestDifference, type DigestWatch } from '#scenario/digest-watch.ts';
 import type { CliReplayResult } from '#session/terminal/drive/drive.ts';
-import { EXIT_DIVERGED, EXIT_INTERRUPTED } from '#session/launch/exit-codes.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { replayInline } from '#session/terminal/drive/inline.ts';
 import { assertFileKind } from '#session/terminal/files/file-kind.ts';
 import { drained, write, warn } from '#session/terminal/output.ts';
@@ -23,7 +24,7 @@ import type { ReplayOptions } from './options.ts';
 import { replayThreads } from './threads.ts';
 import { RunReport, type Divergence } from '#session/terminal/run/report.ts';
 import { inputName } from '#session/terminal/files/input.ts';
-import { conclude } from '#session/terminal/run/conclude.ts';
+import { allFindings, decide, type Conclusion, type Findings, type Gap } from '#scenario/judge/verdict.ts';
 import { printedParts } from '#session/terminal/run/printed-parts.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 
@@ -31,18 +32,26 @@ import { followRunNames } from '#session/terminal/names.ts';
 export async function replay(options: ReplayOptions): Promise<number> {
   const runs = await readRuns(options.file, options.cluster);
   const signal = interruptSignal(Infinity);
-  const codes: number[] = [];
+  const replayed: Replayed[] = [];
   for (const { text } of runs) {
     assertFileKind(['run'], options.file, text);
-    if (codes.length > 0 && !options.json) write('\n');
-    codes.push(
-      await replayRun(selectBranch(openRunFile(text, inputName(options.file)), options.branch), options, signal),
-    );
+    if (replayed.length > 0 && !options.json) write('\n');
+    const file = selectBranch(openRunFile(text, inputName(options.file)), options.branch);
+    replayed.push(await replayRun(file, options, signal));
   }
-  return Math.max(...codes);
+  if (replayed.length === 1) return exitCodeFor(replayed[0]!.conclusion);
+  const all = decide(allFindings(replayed.map(({ findings }) => findings)), options, `all ${runs.length} clusters`);
+  if (options.json) process.stderr.write(`${printableLine(all.text)}\n`);
+  else write(`\n${printableLine(all.text)}\n`);
+  return exitCodeFor(all);
 }
 
-async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortSignal): Promise<number> {
+interface Replayed {
+  readonly findings: Findings;
+  readonly conclusion: Conclusion;
+}
+
+async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortSignal): Promise<Replayed> {
   const { host, json, untilEvent, stderr } = options;
   const { title, expected, run, end } = file;
   const whyInline = host === 'threads' ? whyUnavailable(run.header, 'threads') : null;
@@ -56,6 +65,7 @@ async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortS
     only: printedParts(options, run),
     isTerminal: process.stdout.isTTY,
     expected,
+    demands: options,
     write,
   });
   const watch = watchOf(file);
@@ -92,9 +102,17 @@ async function replayRun(file: OpenedRun, options: ReplayOptions, signal: AbortS
   else if (stderr !== null) await saveStderr(stderr, shown, warn);
   const program = report.judgeProgram(shown, replayed.warnings, replayed.checked, at);
   const digest = stopped ? watch.digest : replayed.digest;
-  const code = conclude(report, { at, digest, exact, divergence, unrun, program }, options.strict);
-  if (divergence !== null) return EXIT_DIVERGED;
-  return signal.aborted && !replayed.complete && !stopped ? EXIT_INTERRUPTED : code;
+  const interrupted = signal.aborted && !replayed.complete && !stopped;
+  const gaps: Gap[] = [];
+  if (interrupted) gaps.push({ text: `only ${report.seq} of ${end.seq} events were replayed` });
+  if (file.digest === null)
+    gaps.push({
+      text: 'the file has no digest, so the replay was not compared with it',
+      requirement: 'requireComplete',
+    });
+  const ending = { at, digest, exact, divergence, unrun, program, findings: { gaps, interrupted } };
+  const conclusion = report.end(ending);
+  return { conclusion, findings: report.findings(ending) };
 }
 
 function divergenceOf(watch: DigestWatch, replayed: CliReplayResult): Divergence | null {

@@ -49,7 +49,7 @@ export async function driveProgram(
       const why = runaway.isFlood ? 'a duel floods the network' : earlyEndReason(cluster, size, scripted);
       if (why !== null) {
         listener.problem('The run ends early', why);
-        break;
+        return { ...driveResultOf(cluster), endedEarly: why };
       }
       if (canWait) await listener.ready?.();
       await (speed === 'max' ? turn() : sleep(PUMP_MS));

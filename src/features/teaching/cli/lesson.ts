@@ -5,11 +5,10 @@ import { endingOf, type LessonEnding } from '#scenario/teaching/lesson-ending.ts
 import type { Scenario } from '#scenario/schema.ts';
 import type { LessonStep } from '#scenario/teaching/lesson-steps.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
-import { EXIT_BROKEN, EXIT_OK } from '#session/launch/exit-codes.ts';
-import { strictExitCode } from '#session/terminal/run/conclude.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
+import { allFindings, decide, type Findings } from '#scenario/judge/verdict.ts';
 import { printWarnings } from '#session/terminal/files/files.ts';
 import { write } from '#session/terminal/output.ts';
-import { plural } from '#util/plural.ts';
 import { printableLine } from '#util/printable.ts';
 import { withNames } from '#util/names.ts';
 import type { PlayOptions } from '#session/terminal/run/play.ts';
@@ -30,6 +29,8 @@ export function runLesson(
   let played = 0;
   const warnings = [...options.warned];
   const summary = () => ({ type: 'summary', kind: 'lesson', title, steps: steps.length, played, warnings });
+  const found: Findings[] = [{ warnings }];
+  const conclude = () => decide(allFindings(found), options, 'every step plays as written');
   try {
     for (const step of rehearse(steps, file, options.seed)) {
       const { kind, say, answers, right, before, after } = step;
@@ -42,20 +43,26 @@ export function runLesson(
       );
       printWarnings(step.warnings);
       warnings.push(...step.warnings);
+      found.push(step.findings);
     }
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    print({ ...summary(), problems: error.problems }, ['', `Step ${played + 1} of ${steps.length} failed.`]);
     process.stderr.write(`synod: ${printableLine(error.message)}\n`);
-    return EXIT_BROKEN;
+    found.push({
+      failures: [{ kind: 'broken', text: `step ${played + 1} of ${steps.length} does not play as written` }],
+    });
+    const conclusion = conclude();
+    print({ ...summary(), problems: error.problems, conclusion }, ['', conclusion.text]);
+    return exitCodeFor(conclusion);
   }
-  const ending = endingOf(scenario);
-  print({ ...summary(), ...ending, problems: [] }, [
+  const [ending, conclusion] = [endingOf(scenario), conclude()];
+  print({ ...summary(), ...ending, problems: [], conclusion }, [
     ...(ending === null ? [] : endingLines(ending)),
     '',
-    `Every step plays${warnings.length === 0 ? ' as written' : `, with ${plural(warnings.length, 'warning')}`}. To take the lesson, open it with synod app.`,
+    'To take the lesson, open it with synod app.',
+    conclusion.text,
   ]);
-  return options.strict ? strictExitCode(EXIT_OK, warnings) : EXIT_OK;
+  return exitCodeFor(conclusion);
 }
 
 function linesOf({ say, moves, answers, right, alsoRight, explain, history }: RehearsedStep, number: number): string[] {

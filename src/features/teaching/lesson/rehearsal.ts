@@ -23,6 +23,7 @@ import type { LessonStep, StepExpectations } from '#scenario/teaching/lesson-ste
 import { ExactJudge } from './exact-judge.ts';
 import { ObservedCluster } from './observed-cluster.ts';
 import type { Groups } from '#cluster/network/topology.ts';
+import type { Findings } from '#scenario/judge/verdict.ts';
 import type { RunPosition } from './position.ts';
 import { supposedReach } from './supposed-state.ts';
 import { runningVoters } from '#cluster/execute/stop.ts';
@@ -48,6 +49,8 @@ export interface RehearsedStep extends LessonStep {
   readonly caveat: string;
   /** Warnings for the author, each with its line. */
   readonly warnings: readonly string[];
+  /** What those warnings mean for the verdict on the lesson. */
+  readonly findings: Findings;
   /** If the right answer says that a state can arise, a history that leads to it. */
   readonly history: readonly string[];
   readonly notes: readonly RunNote[];
@@ -129,8 +132,13 @@ class StepRehearsal {
     );
     const found = claim?.subject.type === 'reachable' ? supposedReach(before.run.header, claim.subject) : null;
     const history = found?.type === 'reachable' ? found.history().steps : [];
-    const warnings = [...key.warnings, ...this.#warnings(key.right, before.end)];
-    return { ...step, ...key, warnings, moves, before, moved, after, islands, history };
+    const doubts = this.#warnings(key.right, before.end);
+    const warnings = [...key.warnings, ...doubts.map(({ text }) => text)];
+    const findings: Findings = {
+      failures: doubts.flatMap(({ text, isViolation }) => (isViolation ? { kind: 'violation', text } : [])),
+      gaps: doubts.flatMap(({ text, isViolation }) => (isViolation ? [] : { text, requirement: 'requireEvidence' })),
+    };
+    return { ...step, ...key, warnings, findings, moves, before, moved, after, islands, history };
   }
 
   /** The key is that of Synod's implementation, unless the author has marked the paper's answer or offers no other. */
@@ -236,7 +244,7 @@ class StepRehearsal {
   }
 
   /** Warns of what the step expects, and of its right answer. A wrong answer claims nothing. */
-  #warnings(right: number | null, start: RunPlace): string[] {
+  #warnings(right: number | null, start: RunPlace): { text: string; isViolation: boolean }[] {
     const step = this.#step;
     const claims = [
       { path: ['expect'], list: step.expect },
@@ -247,9 +255,10 @@ class StepRehearsal {
       const { warnings, history } = this.#judgeRun(list, start);
       const fresh = warnings.filter((warning) => !this.#told.has(warning));
       if (history?.verdict === 'violation') this.#told.add(NOT_LINEARIZABLE);
-      return fresh.map((warning) =>
-        fileProblemText(this.#file, step.problem(list.length > 0 ? path : [], warning), Infinity),
-      );
+      return fresh.map((warning) => ({
+        text: fileProblemText(this.#file, step.problem(list.length > 0 ? path : [], warning), Infinity),
+        isViolation: warning === NOT_LINEARIZABLE,
+      }));
     });
   }
 

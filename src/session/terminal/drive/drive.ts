@@ -28,6 +28,8 @@ export interface DriveResult {
   readonly end: RunPlace;
   readonly digest: string;
   readonly script: ScriptProgress;
+  /** Why a program's run could not reach its end. */
+  readonly endedEarly?: string;
   readonly warnings?: readonly ProgramWarning[];
   /** The checks that a program's reports allowed. */
   readonly checked?: readonly string[];

@@ -7,7 +7,7 @@ import { storyNames } from '#scenario/library.ts';
 import { validNamesText } from '#util/listed.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { choice, count, list, path, seconds, text, UsageError, type ValueParser } from './values.ts';
-import { flag, option } from './declare.ts';
+import { flag, option, requirement } from './declare.ts';
 import { systemNames } from '#protocols/systems.ts';
 import { transports } from '#cluster/setup/deployment.ts';
 
@@ -31,6 +31,14 @@ export const cluster = option(text('NAME'), 'cluster of a saved comparison, by t
 export const branch = option(text('NAME'), 'branch of the saved run; by default the one that was open');
 export const outFile = option(path, 'write to this file, as UTF-8, instead of standard output');
 export const strict = flag('exit with 7 after any warning, such as about something that was not tested');
+/** What the pass of a single run needs. */
+export const runRequirements = {
+  ...requirement('requireComplete', 'an expectation or a part of the run that was not judged'),
+  ...requirement('requireEvidence', 'an expectation or a history that had nothing to judge'),
+  ...requirement('requireCommands', 'a command of a file with expectations that never ran'),
+  ...requirement('requireService', 'a program that stops serving or, without clients, has no single leader'),
+  ...requirement('requireLabels', 'a program that decides values without the labels for the rules of Paxos'),
+};
 export const untilEvent = option(count(1), 'stop after N events');
 export const checks = option(list(text('NAME')), 'make only these checks, separated by commas, such as Agreement');
 export const mutant = option(

@@ -3,6 +3,7 @@ import { secondsText } from '#cluster/checks/incident/incident.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { plural } from '#util/plural.ts';
+import { lacking } from './lacking.ts';
 
 /** How long a proposal may wait without a fault. A classroom's timers take seconds, and a duel takes several. */
 const ANSWER_US = 60_000_000;
@@ -34,8 +35,8 @@ export class DecisionJudge {
   }
 
   /** @param healedAt when the last fault ended, µs; Infinity if one lasts */
-  verdictAt(end: number, healedAt: number): { readonly state: 'passed' | 'unanswered'; readonly text: string } {
-    const failed = (why: string) => ({ state: 'unanswered', text: `Not passed: ${why}.` }) as const;
+  verdictAt(end: number, healedAt: number) {
+    const failed = (why: string) => lacking(why, 'requireService');
     const counts = this.#asked === 0 ? '' : `; ${this.#answered} of ${plural(this.#asked, 'proposal')} answered`;
     const passed = { state: 'passed', text: `${plural(this.#decided.size, 'instance')} decided${counts}.` } as const;
     // By hand, the steps say what arrives, so the program owes no answer.

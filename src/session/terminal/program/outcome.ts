@@ -23,6 +23,8 @@ import { clockText } from '#util/format.ts';
 import { namedIds } from '#protocols/kit/named-text.ts';
 import { lastStderr } from './stderr.ts';
 import { RecoveryJudge } from './required-recovery.ts';
+import type { Gap } from '#scenario/judge/verdict.ts';
+import { lacking } from './lacking.ts';
 import { ElectionJudge, lackOfService } from './required-service.ts';
 import { DecisionJudge } from './decision-judge.ts';
 import { reportedSort } from '#protocols/program/journal.ts';
@@ -39,7 +41,7 @@ export interface ProgramOutcome {
   readonly mode: ProgramMode;
   /** False if the program never answered `init`; `mode` and `exactness` are then meaningless. */
   readonly started: boolean;
-  /** The verdict of the check of the client history, or of `--require-service`. It ignores process failures. */
+  /** The verdict on what clients saw, and on whether they were served. It ignores process failures. */
   readonly verdict: ProgramVerdict['state'];
   readonly text: string;
   readonly contradiction: string | null;
@@ -54,6 +56,8 @@ export interface ProgramOutcome {
   readonly checked: readonly string[];
   /** Each server's last lines of standard error, if most operations went unanswered although no process failed. */
   readonly stderr: readonly string[];
+  /** Why the verdict is `unanswered`. */
+  readonly gaps: readonly Gap[];
 }
 
 /** False if the run only records that the program failed to start. */
@@ -61,15 +65,14 @@ export function hasStarted({ journal }: Run): boolean {
   return !(journal.length === 1 && journal[0]!.at === 0 && journal[0]!.command.type === 'died');
 }
 
-const LABEL_DROPPED: ProgramVerdict = {
-  state: 'unanswered',
-  text: 'Not passed: the checks missed what Synod ignored as invalid. The warning quotes it.',
-};
+type Judged = ProgramVerdict & { readonly gap?: Gap; readonly explanation?: readonly string[] };
+
+/** Synod has ignored a label or a report, so the checks did not see all that the program did. */
+const IGNORED = ['label', 'extension'];
 
 /** In a trace, the steps say what arrives, so the program owes no answer. But some check must have had work to do. */
-function traceVerdict(served: ProgramVerdict, isChecked: boolean, isDeciding: boolean): ProgramVerdict {
-  if (isDeciding && !isChecked)
-    return { state: 'unanswered', text: 'Not passed: the steps gave no check anything to judge.' };
+function traceVerdict(served: Judged, isChecked: boolean, isDeciding: boolean): Judged {
+  if (isDeciding && !isChecked) return lacking('the steps gave no check anything to judge', 'requireEvidence');
   if (served.state !== 'unanswered' || !isChecked) return served;
   return { state: 'passed', text: 'Only reports and labels were checked, because the steps complete no write.' };
 }
@@ -115,16 +118,15 @@ export class ProgramJudge {
     this.#isDeciding =
       instances !== undefined ||
       (run.header.clients === 0 && this.#decisions.hasDecided && reportedSort(run) !== 'store');
-    const served = this.#isDeciding
-      ? this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq))
-      : programVerdict(evidence);
     const isTrace = this.#end.at === 0 && endsByHand(run.journal);
+    const served = this.#service(run, at, isTrace);
     const { isFlood, found: duel } = this.#runaway;
-    const flooded =
-      isFlood && served.state !== 'violation' && ({ state: 'unanswered', text: `Not passed: ${duel!.text}` } as const);
-    const judged = flooded || (isTrace ? traceVerdict(served, checked.length > 0, this.#isDeciding) : served);
-    const { state, text } =
-      judged.state === 'passed' && warnings.some(({ mistake }) => mistake === 'label') ? LABEL_DROPPED : judged;
+    const flooded = isFlood && served.state !== 'violation' && lacking(duel!.text.replace(/\.$/, ''), 'requireService');
+    const judged: Judged = flooded || (isTrace ? traceVerdict(served, checked.length > 0, this.#isDeciding) : served);
+    const ignored = warnings.some(({ mistake }) => IGNORED.includes(mistake))
+      ? lacking('the checks missed what Synod ignored as invalid, which the warning quotes', 'requireComplete')
+      : null;
+    const { state, text } = (judged.state === 'passed' && ignored) || judged;
     const failure = found.type === 'violation' ? toEnd(blameSteps({ model: 'database', calls }, found.failure)) : null;
     const incident =
       failure !== null
@@ -133,7 +135,8 @@ export class ProgramJudge {
     // An uncaught exception in one of the program's threads leaves the process alive, and shows only on its standard
     // error.
     const isUnexplained =
-      this.#failures.size === 0 && (state === 'unanswered' || operations.unknown > operations.answered);
+      this.#failures.size === 0 &&
+      ((state === 'unanswered' && operations.succeeded === 0) || operations.unknown > operations.answered);
     return {
       command,
       mode,
@@ -141,14 +144,29 @@ export class ProgramJudge {
       verdict: state,
       text,
       contradiction: failure && failureText(calls, failure.longest[0]!),
-      explanation: incident ? incidentLines(incident) : [],
+      explanation: incident ? incidentLines(incident) : (judged.explanation ?? []),
       operations,
       exactness: programExactness(run),
       failures: [...this.#failures.values()],
       warnings,
       checked: [...checked].sort(),
       stderr: isUnexplained ? lastStderr(run) : [],
+      gaps: [judged.gap ?? [], ignored?.gap ?? []].flat(),
     };
+  }
+
+  /** A cluster that answers nothing is safe, so a pass needs service too. */
+  #service({ header }: Run, at: number, isTrace: boolean): Judged {
+    if (this.#isDeciding) return this.#decisions.verdictAt(at, this.#trail.healedAt(this.#end.seq));
+    if (header.clients === 0 && !isTrace) return this.#election.verdictAt(at);
+    const evidence = this.#history.evidence();
+    const verdict = programVerdict(evidence);
+    if (verdict.state === 'unanswered') {
+      const text =
+        evidence.answered.invoked === 0 ? 'no operation was requested' : 'no operation wrote or found a value';
+      return { ...verdict, gap: { text, requirement: 'requireEvidence' } };
+    }
+    return (verdict.state === 'passed' && !isTrace && lackOfService(evidence.calls, this.#trail, this.#end)) || verdict;
   }
 
   requiringRecovery(outcome: ProgramOutcome, nodes: readonly NodeId[]): ProgramOutcome {
@@ -156,39 +174,23 @@ export class ProgramJudge {
     const why = this.#recovery.failure(this.#history.evidence().calls, nodes, rulesOf(outcome.command));
     return why === null || outcome.verdict !== 'passed'
       ? outcome
-      : { ...outcome, verdict: 'unanswered', text: `Not passed: ${why}.` };
-  }
-
-  /** Applies `--require-service` to the outcome of a run that ended at `at`, µs. */
-  requiringService(outcome: ProgramOutcome, hasClients: boolean, at: number): ProgramOutcome {
-    if (this.#isDeciding) return outcome;
-    if (!hasClients) {
-      const elected = this.#election.verdictAt(at);
-      return { ...outcome, ...elected, ...(elected.verdict === 'passed' && { stderr: [] }) };
-    }
-    if (outcome.verdict !== 'passed') return outcome;
-    return { ...outcome, ...lackOfService(this.#history.evidence().calls, this.#trail, this.#end) };
+      : { ...outcome, verdict: 'unanswered', text: `Not passed: ${why}.`, gaps: [{ text: why }] };
   }
 }
 
-export function outcomeLines(
-  {
-    verdict,
-    text,
-    contradiction,
-    explanation,
-    operations,
-    exactness,
-    failures,
-    warnings,
-    started,
-    stderr,
-  }: ProgramOutcome,
-  failure: string | null,
-  isTrace = false,
-): string[] {
+export function outcomeLines({
+  verdict,
+  text,
+  contradiction,
+  explanation,
+  operations,
+  exactness,
+  failures,
+  warnings,
+  started,
+  stderr,
+}: ProgramOutcome): string[] {
   const { failed, unknown } = operations;
-  const hasPassed = isTrace && failure === null && verdict === 'passed';
   const why = explanation.join('\n') || contradiction;
   return [
     ...warnings.flatMap((warning) => labelled('warning', namedIds(warning.text))),
@@ -197,13 +199,9 @@ export function outcomeLines(
     ),
     ...(stderr.length > 0 ? labelled('stderr', ['The last lines; --stderr - prints all.', ...stderr].join('\n')) : []),
     ...labelled('program', started ? exactnessText(exactness) : 'did not start'),
-    ...labelled(
-      failure === null ? 'verdict' : 'history',
-      hasPassed ? `Passed: every step was played, and no check failed.\n${text}` : text,
-    ),
+    ...labelled('history', text),
     ...(failed + unknown > 0 ? labelled('', `The others: ${failed} refused, ${unknown} with an unknown outcome.`) : []),
     ...(why ? labelled(contradiction === null && verdict !== 'unanswered' ? 'warning' : '', why) : []),
-    ...(failure === null ? [] : labelled('verdict', failure)),
   ];
 }
 

@@ -13,6 +13,7 @@ import {
   playOptions,
   programOptions,
   refuseClusterOptions,
+  runRequirements,
   stderr,
   strict,
 } from '../options/shared.ts';
@@ -60,7 +61,7 @@ export const runDefinition = defineCommand(
       mutant,
       ...programOptions,
       stderr,
-      requireService: flag('exit with 7 if your program stops serving or, without clients, has no single leader'),
+      ...runRequirements,
       requireRecovery: flag(
         'exit with 7 unless a write succeeds after the last fault, and every peer of a lab catches up',
       ),

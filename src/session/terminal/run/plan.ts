@@ -29,7 +29,7 @@ export const SEED_COUNT = 2 ** 32;
 
 /** @throws UsageError if an option is for programs */
 export function builtInRun(read: ReadScenario | null, seed: number, options: ParsedRunOptions): ScenarioRun {
-  const unfit = (['firstName', 'stderr', 'requireService', 'requireRecovery'] as const).find(
+  const unfit = (['firstName', 'stderr', 'requireRecovery'] as const).find(
     (key) => options[key] !== null && options[key] !== false,
   );
   if (unfit !== undefined) throw new UsageError((flag) => `${flag(kebabCase(unfit))} needs ${flag('program')}`);

@@ -2,13 +2,15 @@ import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { join } from 'node:path';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
+import { allFindings } from '#scenario/judge/verdict.ts';
+import { clockText } from '#util/format.ts';
 import { STDIO } from '../options/values.ts';
-import { conclude, endingOf } from './conclude.ts';
+import { endingOf } from './conclude.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
 import type { DriveRequest, DriveResult } from '../drive/drive.ts';
-import { EXIT_FAILED, EXIT_OK, EXIT_UNKNOWN } from '#session/launch/exit-codes.ts';
+import { EXIT_FAILED, exitCodeFor } from '#session/launch/exit-codes.ts';
 import { reportWriterFor, saveOutput } from '../files/files.ts';
-import { drained, isOutputClosed, warn } from '../output.ts';
+import { drained, warn } from '../output.ts';
 import { saveStderr } from '../program/stderr.ts';
 import { ENDLESS, RunReport } from './report.ts';
 import type { ParsedRunOptions } from './definition.ts';
@@ -50,6 +52,7 @@ export async function play(
     isEndless: until === Infinity,
     isTerminal: stream.isTTY,
     expected,
+    demands: options,
     write: reportWriterFor(out),
   });
   report.begin(started);
@@ -75,7 +78,12 @@ export async function play(
   });
   if (options.solvesItself(driven))
     report.problem('Goal reached', 'the commands in this file solve the challenge by themselves');
-  const ending = endingOf(report, driven, options);
+  const judged = endingOf(report, driven, options);
+  // A run without expectations has no end that it must reach: stopping is the usual way to end it.
+  const isCutShort = signal.aborted && driven.end.at < until;
+  const rest = { text: `the run was stopped at ${clockText(driven.end.at)}, before its end` };
+  const stop = { interrupted: isCutShort, gaps: isCutShort && expected?.list.length ? [rest] : [] };
+  const ending = { ...judged, findings: allFindings([stop, judged.findings ?? {}]) };
   const { program } = ending;
   // If the program runs on the wall clock, its failure cannot be reproduced from the seed, so save the run even without
   // --out.
@@ -87,11 +95,12 @@ export async function play(
     if (file !== null) await saveOutput(file, savedRunText(driven, scenario, watch));
   } catch (error) {
     report.problem('The run could not be saved', error instanceof Error ? error.message : String(error));
-    conclude(report, ending);
+    report.end({
+      ...ending,
+      findings: allFindings([{ gaps: [{ text: 'the run could not be saved' }] }, ending.findings]),
+    });
     return EXIT_FAILED;
   }
-  const code = conclude(report, file === null ? ending : { ...ending, file }, options.strict);
   if (stderr !== null && stderr !== STDIO) await saveStderr(stderr, driven.run, warn);
-  // Closing the output is a normal way to end an endless run, however little it has shown.
-  return code === EXIT_UNKNOWN && until === Infinity && !options.strict && isOutputClosed() ? EXIT_OK : code;
+  return exitCodeFor(report.end(file === null ? ending : { ...ending, file }));
 }

@@ -1,10 +1,8 @@
-import { PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
 import { knownTo, votersFor } from '#cluster/world/credits.ts';
 import { applyEvent, createUnshownWorld, type World } from '#cluster/world/world.ts';
 import { requestTypeOf, type RunEvent } from '#cluster/events/events.ts';
 import { readEvents } from '#cluster/events/event-log.ts';
 import type { PackedEvents } from '#cluster/events/frames.ts';
-import { givenReach } from '#cluster/setup/given.ts';
 import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { clockText } from '#util/format.ts';
@@ -20,7 +18,7 @@ import {
 import { summaryLines } from '#view/model/summary.ts';
 import { formatRank } from '#protocols/kit/votes/rank.ts';
 import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
-import { correctionOf, faceOf, kitNamed, protocolOf } from '#protocols/kits.ts';
+import { correctionOf, faceOf, protocolOf } from '#protocols/kits.ts';
 import { lossCauses } from '#cluster/network/packet.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
@@ -39,11 +37,15 @@ import { newValuesText } from '#cluster/results/setting-changes.ts';
 import { plural } from '#util/plural.ts';
 import { slotWord } from '#view/model/words.ts';
 import type { ReportPart } from '../options/shared.ts';
+import { allFindings, asFlag, decide, type Conclusion, type Demands, type Findings } from '#scenario/judge/verdict.ts';
+import { programFindings } from '../program/findings.ts';
+import { givenLines, givenVerdict } from './given-lines.ts';
+import { passedText } from './passed-text.ts';
 import { AccountReport } from './account-report.ts';
 import { listedSlots } from './listed-slots.ts';
 import { serviceFacts } from '#view/results/service-text.ts';
 import { realityOf } from '#cluster/checks/reality/verdict.ts';
-import { impossibleStepText, listEntry, traceLines, traceRows } from './trace-table.ts';
+import { impossibleStepText, traceLines, traceRows } from './trace-table.ts';
 import { logRulesOf } from './log-table.ts';
 import { StepPrinter } from './step-printer.ts';
 import { wrap } from './wrap.ts';
@@ -74,6 +76,9 @@ interface ReportOptions {
   readonly isEndless?: boolean;
   readonly isTerminal?: boolean;
   readonly expected: Expected | null;
+  readonly demands?: Demands;
+  /** How the user switches a requirement off; by default with a flag. */
+  readonly spell?: typeof asFlag;
   /** Receives whole lines, including their newlines. */
   readonly write: (text: string) => void;
 }
@@ -99,6 +104,8 @@ export interface RunEnding {
   readonly file?: string;
   /** Absent if unknown. */
   readonly unrun?: UnrunCommands | undefined;
+  /** What the caller has found, which the events do not show. */
+  readonly findings?: Findings;
 }
 
 export class RunReport {
@@ -153,23 +160,9 @@ export class RunReport {
     return this.#world.violations.length > 0;
   }
 
-  get violationExpected(): boolean {
-    return this.#judge.expectsViolation;
-  }
-
-  /** Whether an expectation is broken, or the run stopped at an impossible step. */
-  get broken(): boolean {
-    if (impossibleStepText(this.#world) !== null) return true;
-    return this.#judge.expectations.states().some(({ state }) => state === 'broken');
-  }
-
   /** Whether a command has a row in the table of steps. */
   showsStep({ command, seq }: Run['journal'][number]): boolean {
     return command.type === 'step' && this.#world.steps.some((step) => step.seq === seq);
-  }
-
-  get unevaluated(): boolean {
-    return this.#judge.expectations.states().some(({ state }) => state === 'not-evaluated');
   }
 
   /** The result is undefined for a built-in protocol. */
@@ -182,10 +175,6 @@ export class RunReport {
     this.#judge.expectations.reportChecks = checked;
     if (this.#program !== null) this.#sort = reportedSort(run);
     return this.#program?.outcome(run, warnings, checked, at);
-  }
-
-  requiringService(outcome: ProgramOutcome, at: number): ProgramOutcome {
-    return this.#program!.requiringService(outcome, this.#header.clients > 0, at);
   }
 
   requiringRecovery(outcome: ProgramOutcome): ProgramOutcome {
@@ -291,15 +280,40 @@ export class RunReport {
     else for (const line of `! ${title}: ${detail.replaceAll('\n', '\n  ')}`.split('\n')) this.#line(line.trimEnd());
   }
 
-  end(ending: RunEnding): void {
+  /** Prints the summary. */
+  end(ending: RunEnding): Conclusion {
     this.#judge.expectations.conclude(ending.at);
     if (this.#steps !== null) this.#options.write(this.#steps.flush(true));
-    if (this.#options.json) this.#object(this.summary(ending));
-    else this.#textSummary(ending);
+    const { demands = {}, spell = asFlag, json } = this.#options;
+    const { expectations, history } = this.#judge.verdict();
+    const passed = passedText({ ...ending, expectations, history, violations: this.#violations().all });
+    const conclusion = decide(this.findings(ending), demands, passed, spell);
+    if (json) this.#object(this.summary(ending, conclusion));
+    else {
+      this.#textSummary(ending);
+      this.#options.write(textOf(['', conclusion.text]));
+    }
+    return conclusion;
   }
 
-  /** The last line of `--json`. Call `end` first, which settles the expectations. */
-  summary({ at, unrun, ...ending }: RunEnding) {
+  /** Call `end` first, which settles the expectations. */
+  findings(ending: RunEnding): Findings {
+    const { unrun, program, divergence, findings = {} } = ending;
+    const isImpossible = impossibleStepText(this.#world) !== null;
+    const step = { kind: 'broken', text: `step ${this.#world.steps.length} is impossible` } as const;
+    // After a divergence, the events are no longer those of the saved run, so their checks say nothing of it.
+    if (divergence != null) return { failures: [{ kind: 'diverged', text: 'the replay differs from the saved run' }] };
+    return allFindings([
+      { failures: isImpossible ? [step] : [] },
+      findings,
+      this.#judge.findings(this.#violations().all, this.#script.missed(unrun)),
+      program ? programFindings(program, this.#sort) : {},
+      { warnings: this.warnings(ending) },
+    ]);
+  }
+
+  /** The last line of `--json`. */
+  summary({ at, unrun, findings: _findings, program, ...ending }: RunEnding, conclusion: Conclusion) {
     const { history, expectations } = this.#judge.verdict();
     const { counters, votes } = this.#world;
     const violations = this.#violations().all;
@@ -341,6 +355,8 @@ export class RunReport {
       waiting: unrun?.waiting ?? [],
       warnings: this.warnings({ unrun }),
       ...ending,
+      ...(program && { program: { ...program, gaps: undefined } }),
+      conclusion,
     };
   }
 
@@ -417,21 +433,9 @@ export class RunReport {
     if (ending.exact !== undefined)
       this.#line(`  ${program ? 'replay   matches the file:' : 'exact   '} ${exactText(ending.exact)}`);
     if (ending.divergence != null) this.#line(`           ${ending.divergence.text}`);
-    for (const line of program ? outcomeLines(program, this.#failure(program), !isTimed) : []) this.#line(line);
+    for (const line of program ? outcomeLines(program) : []) this.#line(line);
     if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`, false);
     if (ending.at > 0) this.#options.write(textOf(['', ...this.#account.table(ending.at)]));
-  }
-
-  /** What decides the exit code, if the history does not. */
-  #failure({ verdict, failures, exactness }: ProgramOutcome): string | null {
-    if (verdict === 'violation') return null;
-    if (this.violated && !this.violationExpected) return `Failed: ${this.#world.violations[0]!.check} was violated.`;
-    if (failures.some(({ exception }) => exception)) return `Failed: ${PROGRAM_HAS_ERROR}`;
-    if (failures.length > 0) return 'Failed: a process of the program ended or hung.';
-    if (exactness.state === 'differs') return 'Failed: the program is not deterministic.';
-    if (impossibleStepText(this.#world) !== null) return `Not passed: step ${this.#world.steps.length} is impossible.`;
-    if (this.broken) return 'Failed: an expectation was broken.';
-    return this.unevaluated ? 'Not passed: an expectation could not be evaluated.' : null;
   }
 
   #violations(): ReturnType<Recheck['merged']> {
@@ -498,35 +502,13 @@ export class RunReport {
   }
 }
 
-export interface GivenVerdict {
-  readonly verdict: ReturnType<typeof givenReach>['type'];
-  readonly why: string | null;
-  /** A released field, so it keeps its sentences beside `trace`. */
-  readonly history: readonly string[];
-  readonly trace?: readonly string[];
-}
-
-function givenVerdict(header: RunHeader): GivenVerdict {
-  const found = givenReach(header, false);
-  if (found.type !== 'reachable') return { verdict: found.type, why: found.why, history: [] };
-  const played = kitNamed(header.protocol).hand?.phases && givenReach(header);
-  const trace = played?.type === 'reachable' && { trace: played.history().steps };
-  return { verdict: found.type, why: found.caveat?.() ?? null, history: found.history().steps, ...trace };
-}
-
-function givenLines(header: RunHeader): string[] {
-  const { verdict, why, history, trace } = givenVerdict(header);
-  const way = trace === undefined ? 'this history leads to it' : 'from empty disks, this trace leads to it';
-  const detail = why ?? (history.length === 0 ? 'every cluster starts like this' : way);
-  const hasCaveat = verdict === 'reachable' && why !== null;
-  return [
-    `  given    ${verdict}${hasCaveat ? `, but ${detail}; ${way}` : `: ${detail}`}`,
-    ...(trace?.map(listEntry) ?? history).map((step) => `           ${step}`),
-  ];
-}
-
-function expectationLine({ text, state, why, restsOn }: ExpectationState): string {
-  const word = { met: 'met', broken: 'BROKEN', open: 'open', 'not-evaluated': 'NOT EVALUATED' }[state];
+function expectationLine({ text, state, why, restsOn, warning }: ExpectationState): string {
+  const word = {
+    met: warning === undefined ? 'met' : 'NOT TESTED',
+    broken: 'BROKEN',
+    open: 'open',
+    'not-evaluated': 'NOT EVALUATED',
+  }[state];
   return `  expected ${text}: ${word}${why === '' ? '' : `, ${why}`}${restsOn === undefined ? '' : ` (${restsOn})`}`;
 }
 
