@@ -33,7 +33,8 @@ it('the library lists stories, and a mistyped one is suggested', async () => {
 });
 
 it.each([
-  ['explore --states 10', 0],
+  ['explore --states 10', 7],
+  ['explore --states 10 --no-require-complete', 0],
   ['explore --seconds 1ms --require-complete', 7],
   ['spec multipaxos --seconds 1ms --require-complete', 7],
 ])('%s stops at its search limit with exit code %i', async (line, code) => {

@@ -1,6 +1,7 @@
 import type { LabUpdate, LabRequest } from '#features/fuzz/window/contract.ts';
 import { failedChecksText } from '#features/search/finding-text.ts';
 import { requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
+import { searchConclusion } from '#features/search/search-conclusion.ts';
 import type { RunSize } from '#features/search/job.ts';
 import { coverageText as reachedText } from '#features/fuzz/test/coverage.ts';
 import { reportLists } from '#features/fuzz/test/report.ts';
@@ -103,10 +104,13 @@ function programText({ request, progress, sometimes }: LabJobState): string {
 function searchVerdict(job: LabJobState, { here, statesMax }: LabRequest & { readonly type: 'explore' }): LabVerdict {
   const states = statesText(job);
   const from = here ? ' from the run’s state' : '';
-  if (job.complete) {
+  const ending = { ...job, violated: null, distinct: job.progress.counts[0]?.value ?? 0 };
+  const { state, missing } = searchConclusion(ending, {}, null);
+  if (state === 'passed') {
     const text = `All ${states} within this scope${from} were searched: no violation. This says nothing about larger scopes.`;
     return { tone: 'ok', title: 'No violation', text };
   }
+  if (job.complete) return { tone: 'warn', title: 'Nothing to judge', text: `${capital(missing[0]!)}.` };
   const text = `${states} were searched, the shortest runs first: no violation. The scope has more; the limit is ${countText(statesMax)}.`;
   return { tone: 'warn', title: 'The search is not complete', text };
 }

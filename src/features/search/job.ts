@@ -111,7 +111,12 @@ export interface JobResult {
   /** False if the job was cancelled or hit a limit. */
   readonly complete: boolean;
   /** The situations that a thorough search should reach at least once, and whether this job reached each. */
-  readonly sometimes: readonly { readonly name: string; readonly meaning: string; readonly seen: boolean }[];
+  readonly sometimes: readonly {
+    readonly name: string;
+    readonly meaning: string;
+    readonly seen: boolean;
+    readonly isDecision?: boolean;
+  }[];
   /** Set for an `OutlookRequest` that was not cancelled. */
   readonly answer?: FutureAnswer;
 }

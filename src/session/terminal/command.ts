@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN } from '../launch/exit-codes.ts';
+import { EXIT_INTERRUPTED } from '../launch/exit-codes.ts';
 import { onOutputEnd } from './output.ts';
 
 /**
@@ -45,14 +45,4 @@ function isHangupIgnored(): boolean {
   } catch {
     return false;
   }
-}
-
-/**
- * Returns the exit code of a search without a violation. For compatibility, hitting a limit exits with 0 unless
- * `requireComplete` is set.
- */
-export function searchExitCode(complete: boolean, signal: AbortSignal, requireComplete: boolean): number {
-  if (complete) return EXIT_OK;
-  if (signal.aborted) return EXIT_INTERRUPTED;
-  return requireComplete ? EXIT_UNKNOWN : EXIT_OK;
 }

@@ -45,10 +45,11 @@ export class Exploration {
 
   get sometimes(): JobResult['sometimes'] {
     const { sometimes } = this.#search;
-    return this.#scope.model.properties.sometimes.map(({ name, meaning }, at) => ({
+    return this.#scope.model.properties.sometimes.map(({ name, meaning, isDecision }, at) => ({
       name,
       meaning,
       seen: sometimes[at]!,
+      ...(isDecision && { isDecision }),
     }));
   }
 

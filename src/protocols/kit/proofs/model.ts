@@ -77,6 +77,8 @@ export interface Sometimes {
    * Whether the situation concerns one particular value. With symmetry reduction, reaching it for one value covers all.
    */
   readonly ofValue?: boolean;
+  /** Whether the situation is that anything is decided. A scope that never reaches it puts safety to no test. */
+  readonly isDecision?: boolean;
 }
 
 /** The properties to model-check. They depend only on the global state, not on the path that led there. */

@@ -31,7 +31,7 @@ export const LOG_PROPERTIES: readonly string[] = [
 
 export const logSometimes: readonly Sometimes[] = [
   { name: 'leads', meaning: 'A server proposes in a slot.' },
-  { name: 'chosen', meaning: 'A command is chosen.' },
+  { name: 'chosen', meaning: 'A command is chosen.', isDecision: true },
   { name: 'learned', meaning: 'A server that does not lead learns a command that is chosen.' },
   { name: 'two slots', meaning: 'Two slots are chosen.' },
   { name: 'takes over', meaning: 'A second leader proposes in a slot what the first had proposed there.' },

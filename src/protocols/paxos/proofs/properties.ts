@@ -64,7 +64,7 @@ export class PaxosStateChecker {
   get sometimes(): readonly Sometimes[] {
     return [
       { name: 'proposes', meaning: 'A proposer has a quorum of promises and proposes a value.' },
-      { name: 'chosen', meaning: 'A value is chosen.' },
+      { name: 'chosen', meaning: 'A value is chosen.', isDecision: true },
       { name: 'learned', meaning: 'A learner knows what is chosen.' },
       { name: 'duel', meaning: 'Two proposers each get a quorum of promises for their own ballot.' },
       {

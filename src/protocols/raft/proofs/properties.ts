@@ -22,7 +22,7 @@ export const RAFT_PROPERTIES: readonly string[] = [
 
 export const raftSometimes: readonly Sometimes[] = [
   { name: 'leads', meaning: 'A server leads.' },
-  { name: 'committed', meaning: 'An entry is committed.' },
+  { name: 'committed', meaning: 'An entry is committed.', isDecision: true },
   { name: 'followed', meaning: 'A server that does not lead learns that an entry is committed.' },
   { name: 'two leaders', meaning: 'Servers lead in two terms.' },
   { name: 'another log', meaning: 'A follower’s log differs from its leader’s.' },

@@ -27,7 +27,7 @@ export const ZAB_PROPERTIES: readonly string[] = [
 
 export const zabSometimes: readonly Sometimes[] = [
   { name: 'leads', meaning: 'A server begins an epoch.' },
-  { name: 'committed', meaning: 'A transaction is committed.' },
+  { name: 'committed', meaning: 'A transaction is committed.', isDecision: true },
   { name: 'followed', meaning: 'All servers have delivered a transaction.' },
   { name: 'two leaders', meaning: 'Two servers have begun epochs, one after the other.' },
   { name: 'another history', meaning: 'Two servers have different transactions at the same index.' },

@@ -127,7 +127,7 @@ export const playOptions = (host: 'threads' | 'inline') => ({
 export const searchOptions = {
   quick: flag('start from a scope that ends within half a minute'),
   seconds: option(seconds, 'give up after N seconds'),
-  requireComplete: flag('exit with 7 if the search gives up'),
+  ...requirement('requireComplete', 'a search that gave up'),
   only: checks,
   json: flag('print the result as one line of JSON'),
 };

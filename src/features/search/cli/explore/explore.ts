@@ -3,6 +3,7 @@ import { isRunFile } from '#cluster/run-file/run-file.ts';
 import type { ExploreRequest, Finding } from '#features/search/job.ts';
 import { asTrace } from '#features/search/explore/as-trace.ts';
 import { Exploration } from '#features/search/explore/explore-job.ts';
+import { searchConclusion } from '#features/search/search-conclusion.ts';
 import { Refusal } from '#util/refusal.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { openRunFile } from '#scenario/run-file.ts';
@@ -10,8 +11,8 @@ import manifest from '#package.json' with { type: 'json' };
 import { UsageError } from '#session/terminal/options/values.ts';
 import { selectBranch } from '#session/terminal/files/branch.ts';
 import { readRun } from '#session/terminal/files/clusters.ts';
-import { interruptSignal, searchExitCode } from '#session/terminal/command.ts';
-import { EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { interruptSignal } from '#session/terminal/command.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { checksNotRun } from '#cluster/checks/not-run.ts';
 import { chosenChecks } from '#cluster/setup/checks.ts';
 import type { ExploreOptions } from './options.ts';
@@ -42,18 +43,20 @@ export async function explore(options: ExploreOptions): Promise<number> {
     process.stderr.write(`${describeProgress(exploration)}\n`);
   }
   const seconds = (performance.now() - began) / 1000;
-  const { counterexample, complete } = exploration;
+  const { counterexample, complete, sometimes, progress } = exploration;
+  const violated = counterexample?.check ?? null;
+  const ending = { violated, complete, sometimes, distinct: progress.distinct, interrupted: signal.aborted };
+  const conclusion = searchConclusion(ending, options);
   const written =
     counterexample === null || options.out === null ? null : await save(options.out, counterexample.finding);
   const notRun = checksNotRun(run);
   const trace = counterexample && asTrace(counterexample.finding);
   write(
     options.json
-      ? `${JSON.stringify({ ...exploreSummary(exploration, seconds, written, trace), ...(notRun.length > 0 && { checksNotRun: notRun }) })}\n`
-      : exploreText(exploration, seconds, written, trace),
+      ? `${JSON.stringify({ ...exploreSummary(exploration, seconds, written, trace), ...(notRun.length > 0 && { checksNotRun: notRun }), conclusion })}\n`
+      : `${exploreText(exploration, seconds, written, trace)}${conclusion.text}\n`,
   );
-  if (counterexample !== null) return EXIT_VIOLATION;
-  return searchExitCode(complete, signal, options.requireComplete);
+  return exitCodeFor(conclusion);
 }
 
 async function requestOf({ request, from, branch, cluster }: ExploreOptions): Promise<ExploreRequest> {

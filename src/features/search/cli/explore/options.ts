@@ -6,7 +6,7 @@ import { explorable, searchedChecks, searchOf } from '#protocols/proofs.ts';
 import { configFromUnits } from '#scenario/units.ts';
 import { matchName } from '#util/spelling.ts';
 import { choice, count, folder, scenarioField, UsageError } from '#session/terminal/options/values.ts';
-import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';
+import { flag, option, requirement, type RequestOf } from '#session/terminal/options/declare.ts';
 import {
   branch,
   cluster,
@@ -29,10 +29,11 @@ export const exploreCommand = declareCommand(
     name: 'explore',
     summary: "Search every state of a protocol's code in a small cluster",
     details:
-      'Messages arrive in any order, twice or never; timers fire and nodes crash at any moment. It prints the shortest path to a violation. Begin with --quick: the default scope takes minutes, or gives up.',
+      'Messages arrive in any order, twice or never; timers fire and nodes crash at any moment. It prints the shortest path to a violation. Begin with --quick: the default scope takes minutes. A search that gives up exits with 7.',
     options: {
       protocol: option(choice(explorable, matchProtocol), 'protocol to search', PROTOCOL_DEFAULT),
       ...searchOptions,
+      ...requirement('requireEvidence', 'a scope in which nothing is ever decided'),
       // The default limit needs well under 1 GB of memory, at about 50 bytes per state.
       states: option(count(1, 500_000_000), 'give up after N states', 10_000_000),
       nodes: option(count(1, 5), 'number of servers', 3),
@@ -54,12 +55,12 @@ export const exploreCommand = declareCommand(
     },
     examples: [
       'synod explore --quick',
-      `synod explore --quick --protocol ${explorable.at(-1)} --require-complete`,
-      'synod explore --crashes 2 --seconds 60',
+      `synod explore --quick --protocol ${explorable.at(-1)}`,
+      'synod explore --crashes 2 --seconds 60 --no-require-complete',
     ],
   },
   (given, _operands, isGiven) => {
-    const { protocol, from, only, config, out, json, requireComplete } = given;
+    const { protocol, from, only, config, out, json, requireComplete, requireEvidence } = given;
     if (from !== null && given.mutant !== null)
       throw new UsageError('--mutant cannot be used with --from: the saved run sets the mutant');
     if (from === null && given.cluster !== null) throw new UsageError('--cluster: name a saved comparison with --from');
@@ -92,6 +93,7 @@ export const exploreCommand = declareCommand(
       json,
       seconds: given.seconds,
       requireComplete,
+      requireEvidence,
     };
   },
 );

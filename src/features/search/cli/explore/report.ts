@@ -75,7 +75,7 @@ export function exploreText(
         `The run is in ${written.run}${written.scenario === null ? '' : `, as a scenario in ${written.scenario}`}.`,
       );
   } else {
-    const unsearched = `Not all states were searched: ${count(frontier)} are to go. Nothing is broken so far.`;
+    const unsearched = `Not all states were searched: ${count(frontier)} are to go. Narrow the scope, as with --quick, or raise the limit.`;
     lines.push(complete ? 'All states were searched. Nothing is broken in any of them.' : unsearched);
   }
   const never = sometimes.filter(({ seen }) => !seen);

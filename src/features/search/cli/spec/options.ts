@@ -42,7 +42,7 @@ export const specCommand = declareCommand(
       mutant: option(text('NAME', mutantNames), `break one rule on purpose; one of ${mutantNames.join(', ')}`),
       symmetry: flag(`merge states that differ only in names; ${symmetric} only`),
     },
-    examples: [`synod spec ${specNames[0]} --require-complete`, `synod spec ${specNames[0]} --q1 1 --q2 2`],
+    examples: [`synod spec ${specNames[0]}`, `synod spec ${specNames[0]} --q1 1 --q2 2`],
   },
   (given, [operand]) => {
     const name = operand as SpecName;

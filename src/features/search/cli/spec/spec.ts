@@ -1,9 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { mutantsOf, specKitOf, specOf } from '#protocols/specifications.ts';
 import { SpecSearch, type SpecSearchOutcome, type SpecSearchProgress } from '#features/search/spec/search.ts';
+import { searchConclusion } from '#features/search/search-conclusion.ts';
 import type { Inspected, Specification } from '#protocols/kit/spec/specification.ts';
-import { interruptSignal, searchExitCode } from '#session/terminal/command.ts';
-import { EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { interruptSignal } from '#session/terminal/command.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { write } from '#session/terminal/output.ts';
 import type { SpecOptions } from './options.ts';
 
@@ -29,11 +30,14 @@ export async function spec(options: SpecOptions): Promise<number> {
   }
   const { outcome } = search;
   const seconds = (performance.now() - begun) / 1000;
+  const violated = outcome.violation?.property ?? null;
+  const conclusion = searchConclusion({ ...outcome, violated, interrupted: signal.aborted }, options);
   write(
-    json ? `${JSON.stringify(summary(options, outcome, seconds))}\n` : report(specification, only, outcome, seconds),
+    json
+      ? `${JSON.stringify({ ...summary(options, outcome, seconds), conclusion })}\n`
+      : `${report(specification, only, outcome, seconds)}${conclusion.text}\n`,
   );
-  if (outcome.violation !== null) return EXIT_VIOLATION;
-  return searchExitCode(outcome.complete, signal, options.requireComplete);
+  return exitCodeFor(conclusion);
 }
 
 function summary({ name, mutant }: SpecOptions, outcome: SpecSearchOutcome, seconds: number): object {

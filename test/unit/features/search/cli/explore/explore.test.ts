@@ -4,12 +4,14 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '#session/terminal/options/values.ts';
 import { readArguments } from '#entry/cli/arguments.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { exploreCommand } from '#features/search/cli/explore/options.ts';
 import { explore } from '#features/search/cli/explore/explore.ts';
 import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import { labRanges } from '#features/fuzz/window/contract.ts';
 import { explorable } from '#protocols/proofs.ts';
+import { Exploration } from '#features/search/explore/explore-job.ts';
+import { searchConclusion } from '#features/search/search-conclusion.ts';
 import { sample } from '#test/support/breadth.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
@@ -55,7 +57,8 @@ test('explore without options uses the defaults', () => {
     out: null,
     json: false,
     seconds: null,
-    requireComplete: false,
+    requireComplete: true,
+    requireEvidence: true,
   });
 });
 
@@ -105,7 +108,8 @@ test('explore parses every option', () => {
     out: 'there',
     json: true,
     seconds: null,
-    requireComplete: false,
+    requireComplete: true,
+    requireEvidence: true,
   });
 });
 
@@ -124,7 +128,7 @@ test.each([
 test.each(sample(explorable, 1))('a --quick search of %s completes', SLOW, async (protocol) => {
   // Uses the lab's default limit, to prove that its default search completes too.
   const limit = `--states=${labRanges.statesMax.first}`;
-  expect(await runExplore('--quick', '--protocol', protocol, limit, '--require-complete')).toMatchObject({
+  expect(await runExplore('--quick', '--protocol', protocol, limit)).toMatchObject({
     code: EXIT_OK,
   });
 });
@@ -143,6 +147,33 @@ test('--json prints one line with the state counts of a scope without violations
   });
 });
 
+test.each([
+  ['--mutant copy-counted --states 5', EXIT_UNKNOWN, /Incomplete: the search gave up .*--no-require-complete\.\n$/],
+  ['--mutant copy-counted --states 5 --no-require-complete', EXIT_OK, /Passed: .* Accepted: the search gave up.*\n$/],
+  ['--mutant copy-counted --no-require-complete', EXIT_VIOLATION, /Failed: ChosenByQuorum is violated\.\n$/],
+  ['--quick --max-ballot 1', EXIT_OK, /Passed: no violation in the whole scope, which has 781 states\.\n$/],
+])('explore %s exits with %i', async (line, code, last) => {
+  expect(await runExplore(...line.split(' '))).toEqual({ code, text: expect.stringMatching(last) });
+});
+
+test.each(explorable)('a scope of %s has something to judge only if a decision is reached in it', (protocol) => {
+  const exploration = new Exploration({
+    ...request,
+    type: 'explore',
+    protocol,
+    nodes: 1,
+    proposers: 1,
+    values: 1,
+    crashes: 0,
+    from: null,
+  });
+  const stateOf = (demands = {}) =>
+    searchConclusion({ violated: null, complete: true, distinct: 1, sometimes: exploration.sometimes }, demands).state;
+  expect([stateOf(), stateOf({ requireEvidence: false })]).toEqual(['incomplete', 'passed']);
+  while (exploration.advance());
+  expect(stateOf()).toBe('passed');
+});
+
 test('a counterexample is saved as a run and a scenario, and --from continues from it', async () => {
   const { code, text } = await runExplore('--mutant', 'copy-counted', '--out', folder, '--json');
   expect(code).toBe(EXIT_VIOLATION);
@@ -153,7 +184,7 @@ test('a counterexample is saved as a run and a scenario, and --from continues fr
   expect(run.header.mutant).toBe('copy-counted');
   expect(existsSync(violation.scenario)).toBe(true);
   const later = await runExplore('--from', violation.file, '--states', '50');
-  expect(later.code).toBe(EXIT_OK);
+  expect(later.code).toBe(EXIT_UNKNOWN);
   expect(later.text).toContain('Not all states were searched');
 });
 
@@ -163,7 +194,10 @@ test('the text output shows the scope, the violation and its steps', async () =>
   expect(text).toMatch(
     /\nIn instance 1, .*\nThat breaks the rule that a chosen value never changes\.\n {3}1 {2}n\d is asked for "/,
   );
-  expect(text.match(/^\S.*Agreement.*/gm)).toEqual(['The check that failed: Agreement.']);
+  expect(text.match(/^\S.*Agreement.*/gm)).toEqual([
+    'The check that failed: Agreement.',
+    'Failed: Agreement is violated.',
+  ]);
 });
 
 test.each([

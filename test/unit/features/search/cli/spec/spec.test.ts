@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '#session/terminal/options/values.ts';
 import { helpText, readArguments } from '#entry/cli/arguments.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { specCommand } from '#features/search/cli/spec/options.ts';
 import { spec } from '#features/search/cli/spec/spec.ts';
 
@@ -17,7 +17,7 @@ const usual = {
   symmetry: false,
   json: false,
   seconds: null,
-  requireComplete: false,
+  requireComplete: true,
 };
 
 test('spec without options uses the defaults', () => expect(readArguments(['spec', 'paxos'])).toEqual(usual));
@@ -49,7 +49,7 @@ test('spec parses the scope and search options', () => {
     symmetry: false,
     json: true,
     seconds: null,
-    requireComplete: false,
+    requireComplete: true,
   });
 });
 
@@ -200,7 +200,9 @@ describe('synod spec', () => {
     );
     expect(whole.code).toBe(EXIT_OK);
     expect(whole.text).toContain('(unsafe: they need not meet)');
-    expect(whole.text).toMatch(/All states were searched. In all of them:\n {2}At most one value is chosen.\n$/);
+    expect(whole.text).toMatch(
+      /All states were searched. In all of them:\n {2}At most one value is chosen.\nPassed: .*\n$/,
+    );
   });
 
   test.each([
@@ -210,6 +212,15 @@ describe('synod spec', () => {
   ])('synod spec describes the scope in the terms of %s', async (name, first) =>
     expect((await run(name, '--states', '1')).text).toContain(first),
   );
+
+  test.each([
+    ['--states 10', EXIT_UNKNOWN, 'incomplete'],
+    ['--states 10 --no-require-complete', EXIT_OK, 'passed'],
+    ['--no-require-complete', EXIT_VIOLATION, 'failed'],
+  ])('a search of quorums that do not meet, with %s, exits with %i', async (limit, code, state) => {
+    const ended = await run(...`paxos --q1 1 --q2 1 --json ${limit}`.split(' '));
+    expect([ended.code, JSON.parse(ended.text).conclusion.state]).toEqual([code, state]);
+  });
 
   test('synod spec says what is wrong with a mutant', async () =>
     expect((await run('paxos', '--mutant', 'vote-not-stored', '--states', '1')).text).toContain(

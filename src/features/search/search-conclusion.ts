@@ -1,0 +1,39 @@
+/** The verdict on an exhaustive search, for `synod explore`, `synod spec` and the window. */
+import { decide, type Conclusion, type Demands, type Gap } from '#scenario/judge/verdict.ts';
+import type { JobResult } from './job.ts';
+
+export interface SearchEnding {
+  /** The name of the check or property that was violated. */
+  readonly violated: string | null;
+  readonly complete: boolean;
+  /** The number of distinct states that were visited. */
+  readonly distinct: number;
+  readonly interrupted?: boolean;
+  readonly sometimes?: JobResult['sometimes'];
+}
+
+export function searchConclusion(
+  { violated, complete, distinct, interrupted = false, sometimes = [] }: SearchEnding,
+  demands: Demands,
+  spell?: null,
+): Conclusion {
+  const states = `${distinct.toLocaleString('en-US')} ${distinct === 1 ? 'state' : 'states'}`;
+  const gaps: Gap[] = [];
+  if (!complete) {
+    const text = `the search ${interrupted ? 'was stopped' : 'gave up'} after ${states}, and the scope has more`;
+    gaps.push({ text, requirement: 'requireComplete' });
+  } else if (sometimes.some(({ isDecision, seen }) => isDecision && !seen)) {
+    const text = 'nothing is decided in any state of this scope, so the checks had nothing to judge';
+    gaps.push({ text, requirement: 'requireEvidence' });
+  }
+  return decide(
+    {
+      failures: violated === null ? [] : [{ kind: 'violation', text: `${violated} is violated` }],
+      gaps: violated === null ? gaps : [],
+      interrupted,
+    },
+    demands,
+    `no violation in ${complete ? 'the whole scope, which has ' : ''}${states}`,
+    spell,
+  );
+}
