@@ -17,7 +17,7 @@ import { scenarioRun } from '#scenario/start.ts';
 import { claimDataFolder } from '#session/files/data-folder.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 import { inProcess } from './in-process.ts';
-import { jsonLines, RELEASE_10, synod, withoutWording } from './released.ts';
+import { GRADED, jsonLines, RELEASE_10, synod, withoutWording } from './released.ts';
 
 const read = (name: string, folder = RELEASE_10) => readFileSync(join(folder, name), 'utf8');
 const call = (line: string, cwd = RELEASE_10, ...more: string[]) => synod([...line.split(' '), ...more], { cwd });
@@ -44,10 +44,10 @@ it.each(SCENARIOS.slice(0, -1))('the recorded defaults of engine 10 give the hea
 });
 
 it.each([
-  ['grade challenge.yaml solution.synod', 'solution.grade.txt'],
-  ['sweep --merge sweep-shard-2.json sweep-shard-1.json --csv', 'sweep-merged.csv'],
-])('synod %s prints its released output', SLOW, async (line, expected) => {
-  expect(await call(line)).toMatchObject({ code: 0, output: read(expected) });
+  ['grade challenge.yaml solution.synod', 'solution.grade.txt', GRADED],
+  ['sweep --merge sweep-shard-2.json sweep-shard-1.json --csv', 'sweep-merged.csv', ''],
+])('synod %s prints its released output', SLOW, async (line, expected, verdict) => {
+  expect(await call(line)).toMatchObject({ code: 0, output: read(expected) + verdict });
 });
 
 it('the results in CSV keep their columns, before any new ones', SLOW, async () => {

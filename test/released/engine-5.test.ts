@@ -7,7 +7,7 @@ import { parseRunFile } from '#cluster/run-file/run-file.ts';
 import type { ChallengeHeader } from '#features/teaching/challenge/setup.ts';
 import { challenges } from '../../src/protocols/challenges.ts';
 import { gradeText } from '../support/teaching/challenges.ts';
-import { ENGINE_5, jsonLines, synod } from './released.ts';
+import { GRADED, ENGINE_5, jsonLines, synod } from './released.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const read = (...path: string[]) => readFileSync(join(ENGINE_5, ...path), 'utf8');
@@ -43,7 +43,7 @@ it('the released lock-step program runs unchanged, with the same result', SLOW, 
 describe('solutions', () => {
   it.each(['fewest-cuts', 'fewest-cuts.yaml'])('synod grade %s prints its released output', SLOW, async (challenge) => {
     const output = read('solution.grade.txt');
-    expect(await call(`grade ${challenge} solution.synod --json`)).toEqual({ code: 0, output, errors: '' });
+    expect(await call(`grade ${challenge} solution.synod --json`)).toEqual({ code: 0, output, errors: GRADED });
   });
 
   // For each challenge: a solution at par, another solution, and a failed attempt.

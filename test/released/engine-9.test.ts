@@ -14,7 +14,7 @@ import { PageJournals } from '#entry/page/journals.ts';
 import { PageStore } from '#entry/page/store.ts';
 import { SLOW } from '../support/tiers.ts';
 import { inProcess } from './in-process.ts';
-import { ENGINE_9, jsonLines, synod, withoutWording } from './released.ts';
+import { GRADED, ENGINE_9, jsonLines, synod, withoutWording } from './released.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_9, name), 'utf8');
 const EXIT_CODES = {
@@ -41,7 +41,7 @@ it.each([...Object.keys(EXIT_CODES).map((name) => [name, name]), ['live-page', '
 
 it('a saved solution and a typed answer keep their grades', SLOW, async () => {
   const graded = await synod(['grade', 'challenge.yaml', 'solution.synod', 'answer.txt'], { cwd: ENGINE_9 });
-  expect(graded).toEqual({ code: 0, output: read('solution.grade.txt'), errors: '' });
+  expect(graded).toEqual({ code: 0, output: read('solution.grade.txt') + GRADED, errors: '' });
 });
 
 describe('what a live page stored in the browser', () => {

@@ -97,3 +97,6 @@ export function jsonLines(output: string): Record<string, unknown>[] {
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 }
+
+/** The last line of `synod grade`, which versions up to 1.4 did not print. */
+export const GRADED = 'Passed: the grading is complete.\n';

@@ -9,7 +9,6 @@ import { protocolOf } from '#protocols/kits.ts';
 import type { Goal } from '#scenario/teaching/challenge.ts';
 import { expectedOf, type ExpectationJudge } from '#scenario/expectations/expect.ts';
 import { isAboutLinearizability, type Expectation } from '#scenario/expectations/expectations.ts';
-import { warningsOf } from '#scenario/judge/expectation-findings.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { latencyText, timeText } from '#util/format.ts';
@@ -19,7 +18,9 @@ import type { ChallengeHeader } from './setup.ts';
 import { meantGoals } from './values.ts';
 import { quotedGoal } from './verdict.ts';
 
-const isMissed = ({ state }: ExpectationState): boolean => state === 'broken' || state === 'not-evaluated';
+/** A part that is met with a warning had nothing to judge, or was not watched to its end. */
+const isMissed = ({ state, warning }: ExpectationState): boolean =>
+  state === 'broken' || state === 'not-evaluated' || warning !== undefined;
 
 export class GoalTracker {
   readonly #header: ChallengeHeader;
@@ -88,8 +89,13 @@ export class GoalTracker {
 
   /** The warnings about a decided goal. Once a part is broken, it does not matter what the others rest on. */
   get warnings(): readonly string[] {
-    if (this.failure === null) return this.#judge.verdict().warnings;
-    return this.#dated().flatMap((one) => (one.state === 'not-evaluated' ? warningsOf(one) : []));
+    return this.failure === null ? this.#judge.verdict().warnings : [];
+  }
+
+  /** Whether the goal is missed only because a part of it could not be judged. An impossible step is the player's fault. */
+  get isUnjudged(): boolean {
+    const missed = this.#dated().filter(isMissed);
+    return this.#whyStuck === null && missed.length > 0 && missed.every(({ state }) => state === 'not-evaluated');
   }
 
   /** Whether every part of the goal is met, or one is missed. */
@@ -113,7 +119,7 @@ export class GoalTracker {
   get failure(): string | null {
     const [first] = this.#dated()
       .filter(isMissed)
-      .sort((a, b) => a.since - b.since);
+      .sort((a, b) => a.since - b.since || Number(b.state === 'broken') - Number(a.state === 'broken'));
     if (first === undefined) return null;
     if (first.state === 'not-evaluated') {
       const cause = this.#whyStuck === null ? '' : `, because ${this.#whyStuck}`;
@@ -152,6 +158,8 @@ export class GoalTracker {
 
   #refined(goal: Expectation, one: DatedExpectation): DatedExpectation {
     const { subject, after } = goal;
+    const { warning, ...rest } = one;
+    if (one.state === 'met' && warning !== undefined) return { ...rest, state: 'not-evaluated', why: `it ${warning}` };
     if (isAboutLinearizability(goal)) return one;
     const why = this.#outOfReach.get(goal);
     if (why !== undefined) return { ...one, state: 'broken', why, since: this.#until };

@@ -33,7 +33,14 @@ export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string):
     ...answer.warnings,
   ];
   const moves = outcome === 'solved' ? judge.verdict.moves : null;
-  const grade = { outcome, moves, branch: null, reason: notes.filter(Boolean).join('; ') };
+  const { gap } = judge.verdict;
+  const grade = {
+    outcome,
+    moves,
+    branch: null,
+    reason: notes.filter(Boolean).join('; '),
+    ...(gap && obstacle === null && { gap }),
+  };
   return withWarnings(grade, [...(judge.verdict.warnings ?? []), ...answer.warnings]);
 }
 

@@ -5,7 +5,7 @@ import type { Run } from '#cluster/setup/run.ts';
 import { headerInEngine } from './engines.ts';
 import { Judge } from './judge.ts';
 import { isChallenge, setupDifference, type ChallengeSetup } from './setup.ts';
-import { withWarnings, type ChallengeVerdict, type Grade, type GradeOutcome } from './verdict.ts';
+import { unjudged, withWarnings, type ChallengeVerdict, type Grade, type GradeOutcome } from './verdict.ts';
 
 /**
  * The work limit (events plus time slices) for replaying the rest of an attempt that has already failed, which is done
@@ -56,7 +56,9 @@ export class Grader {
     const open = branches.find(({ id }) => id === front)!;
     const { engine } = open.run.header;
     if (engine > header.engine)
-      return rejected('other-setup', `the engine is ${engine}, not ${header.engine}: update Synod to grade this run`);
+      return unjudged(
+        rejected('other-setup', `the engine is ${engine}, not ${header.engine}: update Synod to grade this run`),
+      );
     // If the challenge cannot be translated to the run's engine, keep its original header. `setupDifference` then
     // reports the mismatch.
     const challenge = headerInEngine(header, engine, stated) ?? header;
@@ -66,10 +68,11 @@ export class Grader {
     let best = yield* first.grade(open, marks);
     if (best.outcome === 'damaged') return best;
     let { work } = first.judge;
+    let gap = best.outcome === 'too-long' ? best.gap : undefined;
     for (const branch of branches.filter((one) => one !== open).reverse()) {
       if (work > FILE_WORK_FACTOR * first.judge.workMax) {
         const reason = 'the file is too long for all of its branches to be replayed';
-        return best.outcome === 'solved' ? withWarnings({ ...best, reason }, [reason]) : rejected('too-long', reason);
+        return unjudged(best.outcome === 'solved' ? { ...best, reason } : rejected('too-long', reason));
       }
       let known = this.#parked.get(branch.run);
       if (known === undefined) {
@@ -79,8 +82,11 @@ export class Grader {
       }
       work += known.work;
       if ((known.grade.moves ?? Infinity) < (best.moves ?? Infinity)) best = { ...known.grade, branch: branch.name };
+      // A branch that the judge gave up on may hold a solution, or a shorter one.
+      if (known.grade.outcome === 'too-long')
+        gap ??= { ...known.grade.gap!, text: `in branch “${branch.name}”, ${known.grade.reason}` };
     }
-    return best;
+    return gap === undefined ? best : { ...best, gap };
   }
 }
 
@@ -112,13 +118,13 @@ class BranchGrader {
         this.#limit = judge.work + (judge.verdict.outcome === 'solved' ? judge.workMax : TAIL_WORK_MAX);
       yield;
     }
-    const { outcome, moves, reason, warnings = [] } = judge.verdict;
+    const { outcome, moves, reason, warnings = [], gap } = judge.verdict;
     if (outcome === 'damaged' || outcome === 'forbidden-move') return rejected(outcome, reason);
     const replayed = new Map(judge.marks.map((mark) => [mark.seq, mark.digest]));
     const differsOnTheWay = marks.some((mark) => (replayed.get(mark.seq) ?? mark.digest) !== mark.digest);
     if (differsOnTheWay || (isWhole && !judge.isStopped && digest !== null && digest !== judge.digest))
       return rejected('damaged', 'the replay does not match the file’s digest: the file was changed');
-    if (outcome !== 'solved') return withWarnings(rejected(outcome, reason), warnings);
+    if (outcome !== 'solved') return { ...rejected(outcome, reason), ...(gap && { gap }) };
     const note = isWhole
       ? ''
       : 'the run continues long after the goal; the rest was not replayed, nor its final digest checked';

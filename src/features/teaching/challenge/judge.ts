@@ -17,7 +17,7 @@ import { sameJson } from '#util/json.ts';
 import { GoalTracker } from './goal.ts';
 import { MoveCount } from './move-count.ts';
 import { setupCommands, type ChallengeHeader } from './setup.ts';
-import { quotedGoal, withWarnings, type ChallengeVerdict, type GradeOutcome } from './verdict.ts';
+import { quotedGoal, unjudged, withWarnings, type ChallengeVerdict, type GradeOutcome } from './verdict.ts';
 
 /** The work limit for one run. Work is counted, not timed, so that every machine gives the same verdict. */
 export const WORK_MAX = 500_000;
@@ -183,14 +183,12 @@ export class Judge {
   #decide(): void {
     if (this.isDecided) return;
     this.#goal.checkReplies();
-    const { failure, isDecided } = this.#goal;
-    if (isDecided)
-      this.#final = withWarnings(
-        this.#verdictOf(failure === null ? 'solved' : 'failed', failure ?? ''),
-        this.#goal.warnings,
-      );
-    else if (this.work > this.workMax)
-      this.#final = this.#verdictOf('too-long', `the judge gave up at ${this.#time}: too many events`);
+    const { failure, isDecided, isUnjudged } = this.#goal;
+    if (isDecided) {
+      const verdict = this.#verdictOf(failure === null ? 'solved' : 'failed', failure ?? '');
+      this.#final = isUnjudged ? unjudged(verdict, 'requireEvidence') : withWarnings(verdict, this.#goal.warnings);
+    } else if (this.work > this.workMax)
+      this.#final = unjudged(this.#verdictOf('too-long', `the judge gave up at ${this.#time}: too many events`));
   }
 
   #takeEvents(): RunEvent[] {

@@ -1,4 +1,5 @@
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
+import type { Gap } from '#scenario/judge/verdict.ts';
 
 /** The result of an attempt at a challenge. Every outcome except `unfinished` is final, even if the run continues. */
 export type GradeOutcome =
@@ -17,8 +18,10 @@ export interface ChallengeVerdict {
   /** Why the run is not a solution; empty if it is one. */
   readonly reason: string;
   readonly goal: readonly ExpectationState[];
-  /** What was not judged, or had nothing to judge. @default none */
+  /** Remarks that do not change the outcome. @default none */
   readonly warnings?: readonly string[];
+  /** Set if the attempt got no verdict of its own, so that its outcome may wrong the player. */
+  readonly gap?: Gap;
 }
 
 /** The grade of a whole run, with all its branches. */
@@ -30,8 +33,18 @@ export interface Grade {
   readonly branch: string | null;
   /** Why the run is not a solution, or what was left unchecked. */
   readonly reason: string;
-  /** What was not judged, or had nothing to judge. @default none */
+  /** Remarks that do not change the outcome. @default none */
   readonly warnings?: readonly string[];
+  /** Set if a part of the run got no verdict, so that the grade may be too low. */
+  readonly gap?: Gap;
+}
+
+/** Marks a result whose `reason` says what was not judged. */
+export function unjudged<T extends Grade | ChallengeVerdict>(
+  result: T,
+  requirement: Gap['requirement'] = 'requireComplete',
+): T {
+  return { ...result, gap: { text: result.reason, requirement } };
 }
 
 export function withWarnings<T extends Grade | ChallengeVerdict>(result: T, warnings: readonly string[]): T {

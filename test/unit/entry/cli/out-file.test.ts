@@ -41,7 +41,7 @@ test.each([
   const { stdout } = await graded(...flags);
   expect(stdout).toContain('zoë');
   expect((await graded('--out', path(name))).stdout).toBe('');
-  expect(readFileSync(path(name), 'utf8')).toBe(stdout);
+  expect(readFileSync(path(name), 'utf8')).toBe(stdout.replace(/^Incomplete: .*\n/m, ''));
 });
 
 test.each(['lab.yaml', 'link.txt', 'class/zoë.synod'])('grade --out does not overwrite its input %s', async (name) => {

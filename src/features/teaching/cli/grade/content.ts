@@ -1,13 +1,15 @@
 /** Tells from a file's content what a student has handed in. */
 import { EncodingError, fileText } from '#session/files/file-text.ts';
 
+export const ARCHIVE = 'an archive other than a zip';
+
 const SIGNATURES: readonly (readonly [start: RegExp, kind: string])[] = [
   [/^%PDF-/, 'a PDF'],
   [/^(?:\x89PNG|\xFF\xD8\xFF|GIF8[79]a|RIFF....WEBP|....ftyp(?:hei[cx]|mif1|avif))/s, 'a picture'],
   [/^(?:....ftyp|.\x45\xDF\xA3)/s, 'a video'],
   [/^\xD0\xCF.\xE0/s, 'an Office document'],
   [/^\{\\rtf/, 'rich text (RTF)'],
-  [/^(?:Rar!|7z\xBC\xAF|\p{Cc}\x8B|\xFD7zXZ|BZh\d1AY|.{257}ustar *\p{Cc})/su, 'an archive other than a zip'],
+  [/^(?:Rar!|7z\xBC\xAF|\p{Cc}\x8B|\xFD7zXZ|BZh\d1AY|.{257}ustar *\p{Cc})/su, ARCHIVE],
   [/^(?:\[InternetShortcut\]|L\p{Cc}{11}\xC0|book\p{Cc}{4}mark)/u, 'a shortcut to a file'],
 ];
 /** Documents of these kinds are zips, each with an entry that gives it away. */

@@ -4,7 +4,7 @@ import { gradeFile, type TitledSetup } from '#features/teaching/challenge/grade-
 import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
 import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
-import { withWarnings, type Grade } from '#features/teaching/challenge/verdict.ts';
+import { unjudged, withWarnings, type Grade } from '#features/teaching/challenge/verdict.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
 import { finishInTurns } from '#util/system/turn.ts';
@@ -12,14 +12,15 @@ import { checkTarget } from '#util/system/write-file.ts';
 import { Refusal } from '#util/refusal.ts';
 import { STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK } from '#session/launch/exit-codes.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { printOrSave, printWarnings } from '#session/terminal/files/files.ts';
 import { assertFileKind } from '#session/terminal/files/file-kind.ts';
 import { printableLine } from '#util/printable.ts';
 import type { GradeOptions } from './options.ts';
-import { isReport, reports, gradeWarnings, type GradedFile } from './report.ts';
+import { isReport, reports, type GradedFile } from './report.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
-import { strictExitCode } from '#session/terminal/run/conclude.ts';
+import { write } from '#session/terminal/output.ts';
+import { decide, type Findings } from '#scenario/judge/verdict.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
 import { fileIdentity } from '#session/terminal/files/output-guard.ts';
@@ -31,7 +32,7 @@ import { SubmissionReader, type Submission } from './submissions.ts';
 const TURN_SLICES = 50;
 const [STDOUT, STDERR] = [1, 2];
 
-/** @throws Refusal if the challenge cannot be read, or there is no submission at all. */
+/** @throws Refusal if the challenge cannot be read, or none of the paths can. */
 export async function grade(options: GradeOptions): Promise<number> {
   const { challenge, files, format, out } = options;
   const text = await readInput(challenge, 'scenario');
@@ -57,7 +58,9 @@ export async function grade(options: GradeOptions): Promise<number> {
   const absent = listed.filter(({ lack }) => lack !== undefined).map(lackText);
   printWarnings(absent);
   const noneFound = `no submission was found, so nothing was graded. Name .synod files${takesTraces ? ' or traces' : ''}, or a folder that holds them`;
-  if (absent.length === listed.length) throw new Refusal(noneFound);
+  const isUnread = ({ lack }: Listed): boolean => lack !== undefined && lack !== reader.emptyFolder;
+  if (listed.every(isUnread)) throw new Refusal(noneFound);
+  if (absent.length === listed.length) return conclude({ gaps: [{ text: noneFound }] }, options);
   const runs = listed.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
     guardOutputs({ ...options, files: runs }, [], { isSilent: true });
@@ -65,18 +68,19 @@ export async function grade(options: GradeOptions): Promise<number> {
   }
   const signal = interruptSignal();
   const rows: GradedFile[] = [];
-  const ungraded: string[] = [];
-  for (const { file, lack } of listed) {
+  const unopened: string[] = [];
+  for (const one of listed) {
+    const { file, lack } = one;
     if (signal.aborted) break;
     if (lack !== undefined) {
-      rows.push({ file, ...rejected('damaged', lack) });
+      rows.push({ file, ...damaged(lack, isUnread(one)) });
       continue;
     }
     for await (const submission of reader.read(file)) {
       const graded = await gradeSubmission(setup, submission, signal);
       if (graded === null || signal.aborted) break;
       rows.push({ file: submission.file, ...graded });
-      if ('lack' in submission) ungraded.push(lackText(submission));
+      if ('lack' in submission) unopened.push(lackText(submission));
     }
   }
   const hasSubmission =
@@ -92,13 +96,27 @@ export async function grade(options: GradeOptions): Promise<number> {
       rows,
     }),
   );
-  if (signal.aborted) return EXIT_INTERRUPTED;
-  if (!hasSubmission) throw new Refusal(keepsEarlier ? `${noneFound}. ${out} is unchanged` : noneFound);
-  const doubts = rows.flatMap((row) => gradeWarnings(row).map((warning) => printableLine(`${row.file}: ${warning}`)));
+  const inFile = (file: string, text: string): string => printableLine(`${file}: ${text}`);
+  const doubts = rows.flatMap(({ file, warnings: own = [] }) => own.map((warning) => inFile(file, warning)));
   if (format !== 'json' || out !== null) printWarnings(doubts);
   // A printed table says so itself.
-  if (out !== null || options.strict) printWarnings(ungraded);
-  return options.strict ? strictExitCode(EXIT_OK, [...warnings, ...absent, ...ungraded, ...doubts]) : EXIT_OK;
+  if (out !== null || options.strict) printWarnings(unopened);
+  const gaps = rows.flatMap(({ file, gap }) => (gap ? { ...gap, text: inFile(file, gap.text) } : []));
+  const kept = keepsEarlier && out !== null && out !== STDIO ? `. ${out} is unchanged` : '';
+  if (signal.aborted) gaps.unshift({ text: `the remaining files were not graded${kept}` });
+  else if (!hasSubmission) gaps.unshift({ text: `${noneFound}${kept}` });
+  else if (rows.every(({ outcome }) => outcome === 'damaged'))
+    gaps.push({ text: 'every submission is damaged, so nothing was judged', requirement: 'requireComplete' });
+  const remarks = [...warnings, ...absent, ...unopened, ...doubts];
+  return conclude({ gaps, warnings: remarks, interrupted: signal.aborted }, options);
+}
+
+/** The verdict follows a printed table. CSV and JSON have a line for each file and no summary, so it goes to standard error. */
+function conclude(findings: Findings, options: GradeOptions): number {
+  const conclusion = decide(findings, options, 'the grading is complete');
+  if (options.format === 'text' && options.out === null) write(`${conclusion.text}\n`);
+  else process.stderr.write(`${printableLine(conclusion.text)}\n`);
+  return exitCodeFor(conclusion);
 }
 
 /** The challenge and tables of grades may lie in the students' folder. */
@@ -114,7 +132,7 @@ async function isTeachers(file: string, { challenge, out }: GradeOptions): Promi
 
 /** Returns `null` if the signal stopped the grading. */
 async function gradeSubmission(setup: TitledSetup, submission: Submission, signal: AbortSignal): Promise<Grade | null> {
-  if ('lack' in submission) return rejected('damaged', submission.lack);
+  if ('lack' in submission) return damaged(submission.lack, submission.isUnread === true);
   const { file, text, warnings } = submission;
   try {
     assertFileKind(['run', 'scenario'], file, text);
@@ -123,6 +141,12 @@ async function gradeSubmission(setup: TitledSetup, submission: Submission, signa
   } catch (error) {
     // A bug in one file's replay must not abort grading of the others.
     const reason = error instanceof Refusal ? error.message : `the replay hit a bug in Synod: ${String(error)}`;
-    return rejected('damaged', reason.split('\n')[0]!);
+    return damaged(reason.split('\n')[0]!, !(error instanceof Refusal));
   }
+}
+
+/** A file that is plainly no solution has its grade. One that Synod could not look into has none. */
+function damaged(reason: string, isUnread: boolean): Grade {
+  const grade = rejected('damaged', reason);
+  return isUnread ? unjudged(grade) : grade;
 }

@@ -1,6 +1,6 @@
 import { challenges } from '#protocols/challenges.ts';
 import { path, STDIO, UsageError } from '#session/terminal/options/values.ts';
-import { flag, type RequestOf } from '#session/terminal/options/declare.ts';
+import { flag, requirement, type RequestOf } from '#session/terminal/options/declare.ts';
 import { outFile, strict } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 
@@ -9,7 +9,7 @@ export const gradeCommand = declareCommand(
     name: 'grade',
     summary: 'Grade saved runs and traces against a challenge',
     details:
-      'Every file gets a row. The exit code is 0 whatever the grades are, and 2 if no submission is found. An --out that ends in .csv, .json or .jsonl implies that format.',
+      'Every file gets a row. The exit code is 0 whatever the grades are, and 7 if a submission could not be judged, or there is none. An --out that ends in .csv, .json or .jsonl implies that format.',
     leading: { syntax: '<CHALLENGE>', help: 'a built-in challenge, or a scenario file with a challenge' },
     operand: {
       syntax: '<FILE...>',
@@ -20,6 +20,8 @@ export const gradeCommand = declareCommand(
       csv: flag('print the table as CSV'),
       json: flag('print one line of JSON per file'),
       out: outFile,
+      ...requirement('requireComplete', 'submissions that could not be opened or replayed to a verdict'),
+      ...requirement('requireEvidence', 'attempts whose goal had nothing to judge; they stay unsolved'),
       strict,
     },
     examples: ['synod grade fewest-cuts my.synod', 'synod grade homework.yaml submissions --out grades.csv'],

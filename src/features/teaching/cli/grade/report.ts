@@ -15,13 +15,15 @@ interface Grades {
 
 const FIELDS = ['file', 'outcome', 'moves', 'par', 'proved', 'branch', 'reason'] as const;
 
-export function gradeWarnings({ outcome, reason, warnings = [] }: Grade): readonly string[] {
-  return outcome === 'too-long' ? [reason] : warnings;
+function gradeWarnings({ gap, warnings = [] }: Grade): readonly string[] {
+  return gap === undefined ? warnings : [gap.text, ...warnings];
 }
 
 /** A solution's reason has its warnings too, so that a saved table of grades shows them. */
-function reasonOf({ outcome, reason, warnings = [] }: Grade): string {
-  const unmentioned = outcome === 'solved' ? warnings.filter((warning) => !reason.includes(warning)) : [];
+function reasonOf(grade: Grade): string {
+  const { outcome, reason, gap } = grade;
+  const remarks = outcome === 'solved' ? gradeWarnings(grade) : gap ? [gap.text] : [];
+  const unmentioned = remarks.filter((warning) => !reason.includes(warning));
   return [reason, ...unmentioned].filter(Boolean).join('; ');
 }
 

@@ -7,7 +7,7 @@ import { unreadable } from '#session/files/read-text.ts';
 import { readRunBytes, readStreamBytes, startOf } from '#session/files/run-file.ts';
 import { EncodingError } from '#session/files/file-text.ts';
 import { Refusal } from '#util/refusal.ts';
-import { decode, documentKind, foreignKind, isZip, PAGE } from './content.ts';
+import { ARCHIVE, decode, documentKind, foreignKind, isZip, PAGE } from './content.ts';
 import { rowEntries } from './listing.ts';
 import { openZip, ZipBudget } from './zip.ts';
 
@@ -23,7 +23,8 @@ const ZIP_DEPTH_MAX = 3;
 
 export type Submission =
   | { readonly file: string; readonly text: string; readonly warnings: readonly string[] }
-  | { readonly file: string; readonly lack: string };
+  /** `isUnread`: the file may hold a solution that Synod did not get to see. */
+  | { readonly file: string; readonly lack: string; readonly isUnread?: boolean };
 
 export class SubmissionReader {
   readonly #takesTraces: boolean;
@@ -64,7 +65,11 @@ export class SubmissionReader {
       yield kind === undefined ? { file, ...decode(content) } : this.#foreign(file, kind);
     } catch (error) {
       const isWorded = error instanceof Refusal && !(error instanceof EncodingError);
-      yield { file, lack: (isWorded ? error : unreadable(inputName(file), error)).message };
+      yield {
+        file,
+        lack: (isWorded ? error : unreadable(inputName(file), error)).message,
+        isUnread: !(error instanceof EncodingError),
+      };
     }
   }
 
@@ -78,7 +83,7 @@ export class SubmissionReader {
       if (around.length >= ZIP_DEPTH_MAX)
         throw new Refusal(`zips are opened only ${ZIP_DEPTH_MAX} deep. Unpack this one, and grade that`);
       const entries = rowEntries(zip.entries, file === this.#classPath);
-      if (entries.length === 0) throw new Refusal('the zip holds no file');
+      if (entries.length === 0) return yield { file, lack: 'the zip holds no file' };
       for (const { name, read } of entries) {
         // Without `..`, no entry's row can pass for that of a file outside its zip.
         const inner = [file, ...name.split('/').filter((part) => !/^\.{0,2}$/.test(part))].join(sep);
@@ -93,6 +98,6 @@ export class SubmissionReader {
   #foreign(file: string, kind: string): Submission {
     const wanted = `hand in the file from “Save solution…”${this.#takesTraces ? ', or the steps as plain text' : ''}`;
     const advice = kind === PAGE ? 'click “Save solution…” in it' : wanted;
-    return { file, lack: `this is ${kind}, not a saved solution; ${advice}` };
+    return { file, lack: `this is ${kind}, not a saved solution; ${advice}`, isUnread: kind === ARCHIVE };
   }
 }

@@ -228,13 +228,19 @@ test('synod grade gives every file a row, in each format', async () => {
   const texts = [good.slice(0, 300), '', HOMEWORK, solution().text, new Player(header).crash(1).text, fromWindows];
   texts.forEach((text, index) => writeFileSync(join(folder, `${index}, é.synod`), text));
   const printed = async (...flags: string[]) => {
-    expect(await grade(gradeCommand.read(['fewest-cuts', join(folder, 'missing'), folder, ...flags]))).toBe(0);
-    return String(output.mock.lastCall![0]).trimEnd().split('\n');
+    output.mockClear();
+    expect(await grade(gradeCommand.read(['fewest-cuts', join(folder, 'missing'), folder, ...flags]))).toBe(7);
+    return String(output.mock.calls[0]![0]).trimEnd().split('\n');
   };
+  expect(await grade(gradeCommand.read(['fewest-cuts', folder]))).toBe(0);
   expect(await grade(gradeCommand.read(['fewest-cuts', folder, '--strict']))).toBe(7);
   warnings.mockClear();
   const rows = (await printed('--json')).map((line) => JSON.parse(line));
-  expect(warnings.mock.calls.flat()).toEqual([expect.stringMatching(/missing: there is no such file/)]);
+  expect(warnings.mock.calls.flat()).toEqual(
+    ['synod: warning', 'Incomplete'].map((start) =>
+      expect.stringMatching(`^${start}: .*missing: there is no such file`),
+    ),
+  );
   const outcomes = [...Array(3).fill('damaged'), 'other-setup', 'other-setup', 'forbidden-move', 'solved', 'damaged'];
   expect(rows.map(({ outcome }) => outcome)).toEqual(outcomes);
   expect(new Set(rows.map(({ reason }) => reason)).size).toBe(8);
@@ -248,8 +254,9 @@ test('synod grade gives every file a row, in each format', async () => {
   );
 
   mkdirSync(join(folder, 'empty'));
-  const absent = ['missing', '*.run', 'empty'].map((name) => join(folder, name));
+  const absent = ['missing', '*.run'].map((name) => join(folder, name));
   warnings.mockClear();
   await expect(grade(gradeCommand.read(['fewest-cuts', ...absent]))).rejects.toThrow('no submission was found');
   expect(warnings.mock.calls.flat()).toEqual(absent.map((path) => expect.stringContaining(path)));
+  expect(await grade(gradeCommand.read(['fewest-cuts', join(folder, 'empty')]))).toBe(7);
 });

@@ -95,12 +95,15 @@ test('a file that is no solution is called what it is', async () => {
   });
 });
 
-test('a folder without a submission is refused after its rows, which replace no earlier grades', async () => {
+test('a folder without a submission is incomplete after its rows, which replace no earlier grades', async () => {
   handIn({ 'a.pdf': PDF, 'b.zip': zip({ 'b.pdf': PDF }), 'notes.md': 'See the attachment.', 'old.csv': 'grades' });
   const [old, fresh] = [join(folder, 'old.csv'), join(folder, 'new.csv')];
-  await expect(grade(folder, '--out', old)).rejects.toThrow(/nothing was graded.*old\.csv is unchanged/);
+  expect(await grade(folder, '--out', old)).toMatchObject({
+    code: 7,
+    errors: expect.stringMatching(/nothing was graded.*old\.csv is unchanged/),
+  });
   expect(readFileSync(old, 'utf8')).toBe('grades');
-  await expect(grade(folder, '--strict', '--out', fresh)).rejects.toThrow('nothing was graded');
+  expect(await grade(folder, '--no-require-complete', '--out', fresh)).toMatchObject({ code: 7 });
   expect(readFileSync(fresh, 'utf8').match(/this is a PDF/g)).toHaveLength(2);
 });
 
@@ -110,7 +113,51 @@ test.each([
   ['a.txt', '.'],
 ])('the damaged file %s is a submission when %s is graded', async (name, path) => {
   handIn({ [name]: PDF });
-  expect(await grade(join(folder, path))).toMatchObject({ code: 0, output: saying('this is a PDF') });
+  expect(await grade(join(folder, path))).toMatchObject({
+    code: 7,
+    output: saying('this is a PDF'),
+    errors: saying('every submission is damaged'),
+  });
+});
+
+test.each([
+  ['a PDF', 0, PDF],
+  ['a run that was cut off', 0, RUN.slice(0, 200)],
+  ['an impossible step', 0, 'n1 restarts'],
+  ['an archive that is not opened', 7, gzipSync(Buffer.from(RUN))],
+  ['a zip that was cut off', 7, zip({ 'a.synod': RUN }).subarray(0, 100)],
+  ['a run of a newer engine', 7, RUN.replace(/"engine": ?\d+/, '"engine": 999')],
+])('a class in which one student hands in %s exits with %i', async (_, code, content) => {
+  handIn({ 'ann.synod': RUN, ben: content });
+  expect(await grade(folder)).toMatchObject({
+    code,
+    errors: code === 0 ? saying('Passed') : expect.stringMatching(/^Incomplete: .*ben: /),
+  });
+  expect(await grade(folder, '--no-require-complete')).toMatchObject({ code: 0 });
+});
+
+test.each([
+  ['never red chosen', 'solved', 0],
+  ['never redd chosen', 'failed', 7],
+  ['never red chosen within 1 min', 'failed', 7],
+])('a partition for the goal "%s" is %s, with exit code %i', async (goal, outcome, code) => {
+  const propose = { at: '1 s', type: 'propose', node: 'n1', value: 'red' };
+  const rules = { goal: [goal], moves: ['partition'], par: 1 };
+  const own = {
+    synod: 1,
+    title: 'T',
+    protocol: 'paxos',
+    nodes: 3,
+    until: '3 s',
+    commands: [propose],
+    challenge: rules,
+  };
+  const commands = [{ at: '500 ms', type: 'partition', groups: [['n1'], ['n2', 'n3']] }, propose];
+  handIn({ 'own.json': JSON.stringify(own), 'ann.json': JSON.stringify({ ...own, commands }) });
+  const args = [join(folder, 'own.json'), join(folder, 'ann.json')];
+  const output = saying(`"outcome":"${outcome}"`);
+  expect(await inProcess('grade', ...args)).toMatchObject({ code, output });
+  expect(await inProcess('grade', ...args, '--no-require-evidence')).toMatchObject({ code: 0, output });
 });
 
 test('the zip of a class gives a row for each student, and none for clutter or earlier grades', async () => {
