@@ -29,6 +29,7 @@ const judged = computed(() =>
         answered: file.answered,
         full: false,
         isProgram: false,
+        gaps: file.gaps,
       },
 );
 /** The height of the lanes and their header, px. */

@@ -5,6 +5,8 @@ import type { Bar } from '#view/history/layout.ts';
 import { tookNoEffect } from '#cluster/checks/linearizability/model.ts';
 import { countOf, misfitText, TOOK_EFFECT } from '#cluster/checks/linearizability/sentences.ts';
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
+import { historyFindings } from '#scenario/judge/history-findings.ts';
+import { decide, type Conclusion } from '#scenario/judge/verdict.ts';
 import { latencyText, momentText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { NO_STEPS, placeText, stepAt } from '#cluster/world/place.ts';
@@ -24,7 +26,7 @@ export function blockedText(calls: readonly Call[], partial: PartialOrder): stri
   return `${shortText(calls[blocked]!)} ${misfitText(partial)}: ${why}`;
 }
 
-const LOOKS = { passed: 'linearizable', violation: 'violation', unanswered: 'unknown', unknown: 'unknown' } as const;
+const LOOKS = { passed: 'linearizable', failed: 'violation', incomplete: 'unknown', interrupted: 'unknown' } as const;
 const TITLES = {
   passed: 'Linearizable',
   violation: 'Not linearizable',
@@ -34,7 +36,11 @@ const TITLES = {
 
 /** Returns the verdict's display state. */
 export function verdictStateOf(judged: VerdictAtMoment | null): LinearizabilityVerdict['type'] | 'none' {
-  return judged === null || judged.checked === 0 ? 'none' : LOOKS[historyStateOf(judged)];
+  return judged === null || judged.checked === 0 ? 'none' : LOOKS[conclusionOf(judged).state];
+}
+
+function conclusionOf(judged: VerdictAtMoment): Conclusion {
+  return decide(historyFindings(judged), {}, 'the history is linearizable', null);
 }
 
 /** Returns the verdict's title. For a program, it includes the share of answered operations. */
@@ -56,9 +62,7 @@ export function reasonText(judged: VerdictAtMoment): string {
   if (verdict.type === 'unknown')
     return `the search gave up after ${countText(verdict.states)} states: not all orders were tried`;
   if (judged.isProgram || state === 'violation') return '';
-  return state === 'unanswered'
-    ? NOTHING_ANSWERED
-    : 'these have an order, but the later operations are too many to check';
+  return state === 'unanswered' ? NOTHING_ANSWERED : conclusionOf(judged).missing.join('; ');
 }
 
 export function spokenText(bar: Bar, place: number | null, misfit: string, record = NO_STEPS): string {

@@ -1,4 +1,5 @@
 import { judgeHistory, saveHistorySvg } from '#session/terminal/check/judge.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { checkSummary } from '#session/terminal/check/summary.ts';
 import { historyInStore } from '#session/terminal/check/store.ts';
 import { readRun } from '#session/terminal/files/clusters.ts';
@@ -29,11 +30,14 @@ export async function checkHistory(history: Source, options: HistoryOptions = {}
       path === null
         ? textOf(history, NAME, { format: 'synod-history', version: 1 })
         : await readRun(file, request.cluster);
-    const advise = (value: string) => `give the option initial: ${JSON.stringify(value)}`;
-    const checked = await judgeHistory(text, { ...request, file, json: true }, signal, advise);
+    const checked = await judgeHistory(text, { ...request, file, json: true, isLibrary: true }, signal);
     if (checked === null) throw signal.reason;
     const unsaved = await saveHistorySvg(request.svg, checked);
-    return { ...checkSummary(checked), warnings: [...checked.warnings, ...unsaved], exitCode: checked.exitCode };
+    return {
+      ...checkSummary(checked),
+      warnings: [...checked.warnings, ...unsaved],
+      exitCode: exitCodeFor(checked.conclusion),
+    };
   } catch (error) {
     throw publicError(path === null && typeof history !== 'string' ? withoutLines(error, NAME) : error, 'checkHistory');
   }

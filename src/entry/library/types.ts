@@ -144,11 +144,11 @@ export interface HistoryOptions extends Cancellable, Strictness {
   readonly memory?: number;
   /** Gives up after this many states. */
   readonly states?: number;
-  /** Gives exit code 7 if no operation succeeded. */
+  /** With `false`, a history also passes if no operation succeeded, or a part was not judged. */
   readonly requireComplete?: boolean;
   /** Selects a cluster of a saved comparison file, by its title. */
   readonly cluster?: string;
-  /** Selects a branch of a saved run; by default the one that was open. */
+  /** Selects a branch of a saved run; by default all are checked. */
   readonly branch?: string;
   /** A file to save a picture of the history in. */
   readonly svg?: string;
@@ -504,12 +504,13 @@ export interface RunResult {
 export interface HistoryResult {
   readonly type: 'summary';
   readonly exitCode: number;
-  /** `unknown`: a limit was reached. `none`: the history is empty. `unanswered`: a program served nothing. */
+  /** `unknown`: a part was not judged. `none`: the history is empty. `unanswered`: no operation succeeded. */
   readonly verdict: 'linearizable' | 'violation' | 'unknown' | 'none' | 'unanswered';
   readonly model: 'register' | 'transactions' | 'database';
   readonly operations: number;
-  /** For a program's run, for Jepsen's histories, and with `requireComplete`. */
-  readonly answered?: AnswerCounts;
+  readonly answered: AnswerCounts;
+  /** The branch that has the violation, unless it is the open one. */
+  readonly branch?: string;
   /** The first wrong reply of a program, and what led to it. */
   readonly explanation?: readonly string[];
   /** How many states the search visited. */
@@ -540,8 +541,9 @@ export interface HistoryResult {
     readonly seconds: number;
     readonly megabytes: number;
   };
-  /** Operations that were not judged. */
+  /** Advice on operations without a result, and on initial values. */
   readonly warnings: readonly string[];
+  readonly conclusion: Conclusion;
 }
 
 /** The report of `synod test --json`. */

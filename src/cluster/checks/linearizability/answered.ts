@@ -31,6 +31,8 @@ export interface HistoryEvidence {
   readonly full: boolean;
   /** A user's program must also write or find a value, or else it could answer "no such key" to everything. */
   readonly isProgram: boolean;
+  /** What a file leaves open about its operations, as clauses. */
+  readonly gaps?: readonly string[];
 }
 
 export type HistoryState = 'passed' | 'violation' | 'unanswered' | 'unknown';
@@ -56,12 +58,12 @@ export function countAnswers(calls: readonly Call[]): AnswerCounts {
   };
 }
 
-export function historyStateOf({ verdict, answered, full, isProgram }: HistoryEvidence): HistoryState {
+export function historyStateOf({ verdict, answered, full, isProgram, gaps = [] }: HistoryEvidence): HistoryState {
   // No later operation can repair a violation, so it also counts in a history that was cut.
   if (verdict.type === 'violation') return 'violation';
   if (full) return 'unknown';
   if ((isProgram ? answered.succeeded : answered.answered) === 0) return 'unanswered';
-  return verdict.type === 'unknown' ? 'unknown' : 'passed';
+  return verdict.type === 'unknown' || gaps.length > 0 ? 'unknown' : 'passed';
 }
 
 /** Words the state of a program's history. */
@@ -77,7 +79,7 @@ export function programVerdictTitle(evidence: HistoryEvidence): string {
   const lack = answered > 0 ? ', but none wrote or found a value' : '';
   const limit = evidence.full
     ? 'the later operations are too many to check'
-    : 'the search for an order reached its limit';
+    : (evidence.gaps?.[0] ?? 'the search for an order reached its limit');
   const texts = {
     passed: `Linearizable; ${count}`,
     violation: `Not linearizable; ${count}`,

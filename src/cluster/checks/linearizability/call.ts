@@ -25,6 +25,7 @@ export function parseCall(field: string, given: unknown): CallEntry {
     ...{ field, client: name, session: count(`${field}.session`, session), operation, result },
     invoked: parsePosition(`${field}.invoked`, invoked),
     returned: returned === null ? null : parsePosition(`${field}.returned`, returned),
+    lacksResult: fields['result'] == null && returned !== null,
     at: timesOf(`${field}.at`, at),
   };
 }
@@ -47,10 +48,16 @@ const answerTypes = [
   'not-swapped',
   'refused',
   'did-not-happen',
-] as const satisfies readonly ObservedResult['type'][];
+  'unknown',
+] as const satisfies readonly (ObservedResult['type'] | 'unknown')[];
 
-function answerOf(field: string, given: unknown): ObservedResult {
+/** Returns null for an unknown outcome. */
+function answerOf(field: string, given: unknown): ObservedResult | null {
   const { type, why = '', swapped } = objectField(field, given, null);
+  if (type === 'unknown') {
+    objectField(field, given, ['type']);
+    return null;
+  }
   if (type === 'did-not-happen' || type === 'refused') {
     objectField(field, given, ['type', 'why']);
     return { type, why: checkText(`${field}.why`, why, WHY_LENGTH_MAX, 0) };

@@ -31,11 +31,12 @@ export interface CheckedFile extends Pick<HistoryPiece, 'name' | 'states' | 'ini
   /** Without the initial values. */
   readonly answered: AnswerCounts;
   readonly warnings: readonly string[];
+  readonly gaps: readonly string[];
 }
 
 /** @throws Refusal if the text is not a history, or has no operations. */
 export function checkFile({ name, text, states, initial }: HistoryPiece): CheckedFile {
-  const { faults = [], warnings = [], ...read } = readHistory(text, name);
+  const { faults = [], warnings = [], gaps = [], ...read } = readHistory(text, name);
   if (read.calls.length === 0) throw new Refusal(`${name} has no operations of clients, so there is nothing to check`);
   const history = withInitial(read, initial);
   const limits = { statesMax: states + history.calls.length, bytesMax: BYTES_MAX };
@@ -43,5 +44,5 @@ export function checkFile({ name, text, states, initial }: HistoryPiece): Checke
   const advise = (value: string) => `enter ${value} under “Initial value”`;
   const hints = verdict.type === 'violation' ? toEnd(initialHints(read, initial, limits, advise)) : [];
   const answered = countAnswers(read.calls);
-  return { name, states, initial, history, faults, verdict, answered, warnings: [...warnings, ...hints] };
+  return { name, states, initial, history, faults, verdict, answered, gaps, warnings: [...warnings, ...hints] };
 }

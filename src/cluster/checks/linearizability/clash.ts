@@ -157,8 +157,8 @@ class ClashSearch {
   }
 
   /**
-   * For a reply that is wrong by itself: the last write of its value, which failed or was not committed, or else the
-   * writes that it could have seen instead.
+   * For a reply that is wrong by itself: the last write of its value, which failed or was not committed. Empty if
+   * nobody had written the value.
    */
   alternatives(): number[] {
     const { calls, callAt, options } = this;
@@ -171,11 +171,10 @@ class ClashSearch {
     const last = known.findLast((index) => {
       return (tookNoEffect(callAt(index)) || callAt(index).operation.type === 'write') && isSource(callAt(index));
     });
-    const ends =
-      last === undefined ? [] : ['commit', 'abort'].flatMap((type) => ofType(type, transactionOf(callAt(last))));
-    const { sourcesOf, visibleTo } = sourceFinder(callAt, known, options.hasAppends, false, false);
-    const shown = last === undefined ? visibleTo(wrong) : [last, ...ends];
-    return closure(shown, (index) => sourcesOf(callAt(index)), Infinity)!;
+    if (last === undefined) return [];
+    const ends = ['commit', 'abort'].flatMap((type) => ofType(type, transactionOf(callAt(last))));
+    const { sourcesOf } = sourceFinder(callAt, known, options.hasAppends, false, false);
+    return closure([last, ...ends], (index) => sourcesOf(callAt(index)), Infinity)!;
   }
 
   private readonly callAt = (index: number): Call => this.calls.get(index)!;

@@ -14,6 +14,8 @@ export interface CallEntry extends Omit<Call, 'invoked' | 'returned'> {
   readonly invoked: FilePosition;
   /** When the operation was answered or abandoned; `null` if never. */
   readonly returned: FilePosition | null;
+  /** It returned, but the file gives no result, not even an unknown one. */
+  readonly lacksResult: boolean;
 }
 
 /** @throws ProtocolError unless `given` is a non-negative number. */
@@ -35,7 +37,7 @@ export function normalizePositions(entries: readonly CallEntry[]): { readonly ca
   const places = entries.flatMap(({ invoked, returned }) => (returned === null ? [invoked] : [invoked, returned]));
   const exact = places.some(({ value }) => typeof value !== 'number') ? comparable(places) : null;
   const numberOf = (place: FilePosition): number => (exact === null ? (place.value as number) : exact.get(place)!);
-  return entries.map(({ field: _, invoked, returned, ...rest }) => {
+  return entries.map(({ field: _, lacksResult: __, invoked, returned, ...rest }) => {
     const over = returned === null ? Infinity : numberOf(returned);
     const written = exact !== null && { written: { invoked: invoked.text, returned: returned?.text ?? null } };
     return {

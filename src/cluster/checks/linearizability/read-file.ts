@@ -13,7 +13,7 @@ import { HISTORY_FORMAT, HISTORY_LENGTH_MAX, HISTORY_VERSION } from './file.ts';
 import { CALLS_MAX, modelNames, type Call, type ClientHistory, type ModelName } from './history.ts';
 import { readJepsen } from './jepsen/read.ts';
 import { normalizePositions } from './places.ts';
-import { unjudgedWarnings } from './unjudged.ts';
+import { unjudgedIn } from './unjudged.ts';
 
 /** An invalid history file. The message is ready for display: one line per problem, with its line number and field. */
 export class HistoryFileError extends Refusal {
@@ -30,6 +30,8 @@ export interface ReadHistory extends ClientHistory {
   readonly faults?: readonly FaultSpan[];
   /** Absent if there are none. */
   readonly warnings?: readonly string[];
+  /** What keeps the history from passing although it may have an order, as clauses. Absent if there is nothing. */
+  readonly gaps?: readonly string[];
 }
 
 type FieldProblem = Omit<FileProblem, 'line'>;
@@ -98,8 +100,7 @@ function historyIn(given: unknown, problems: FieldProblem[]): ReadHistory {
   }
   const calls = normalizePositions(entries);
   checkOrder(entries, calls, problems);
-  const warnings = unjudgedWarnings(entries);
-  return { model: model as ModelName, calls: calls.map(({ call }) => call), ...(warnings.length > 0 && { warnings }) };
+  return { model: model as ModelName, calls: calls.map(({ call }) => call), ...unjudgedIn(entries) };
 }
 
 function checkOrder(

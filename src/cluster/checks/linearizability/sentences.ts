@@ -1,7 +1,7 @@
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
-import type { PartialOrder, LinearizabilityVerdict } from './check.ts';
+import type { PartialOrder, LinearizabilityFailure, LinearizabilityVerdict } from './check.ts';
 import type { Call } from './history.ts';
-import { tookNoEffect } from './model.ts';
+import { observedValue, tookNoEffect } from './model.ts';
 
 const NAMED_MAX = 8;
 
@@ -21,6 +21,12 @@ export function failureText(calls: readonly Call[], partial: PartialOrder): stri
   const { order, blocked, answer } = partial;
   const would = `after ${countOf(order.length, 'operation')} in this order it would be answered ${describeResult(answer)}`;
   return `${callText(calls[blocked]!)} ${misfitText(partial)}; ${tookNoEffect(calls[blocked]!) ? TOOK_EFFECT : would}`;
+}
+
+/** For a reply that found a value which no operation could have put there: `nobody had written 3`. Otherwise null. */
+export function unwrittenText(calls: readonly Call[], { longest, clash }: LinearizabilityFailure): string | null {
+  const value = observedValue(calls[longest[0]!.blocked]!);
+  return clash?.length === 0 && value != null ? `nobody had written ${describeResult({ type: 'value', value })}` : null;
 }
 
 export const TOOK_EFFECT = 'earlier replies show that it took effect';

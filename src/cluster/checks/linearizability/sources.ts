@@ -94,7 +94,6 @@ export function sourceFinder(
   return {
     sourcesOf,
     /** The writes of any value that an operation on a key could have seen. */
-    visibleTo: (call: Call): number[] => visible(byKey.get(keyOf(call)) ?? [], call),
     /** What an operation needs in order to take effect, which it may have done although its reply denies that. */
     enablersOf(call: Call): number[] {
       const { type } = call.operation;

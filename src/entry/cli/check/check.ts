@@ -1,4 +1,5 @@
-import { EXIT_INTERRUPTED } from '#session/launch/exit-codes.ts';
+import { decide } from '#scenario/judge/verdict.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { readRun } from '#session/terminal/files/clusters.ts';
 import type { CheckCommandOptions } from '#session/terminal/check/definition.ts';
 import { checkText } from './report.ts';
@@ -13,9 +14,13 @@ export async function check(options: CheckCommandOptions): Promise<number> {
   const { cluster, json, svg } = options;
   const file = historyInStore(options.file);
   const checked = await judgeHistory(await readRun(file, cluster), { ...options, file }, interruptSignal());
-  if (checked === null) return EXIT_INTERRUPTED;
+  if (checked === null) {
+    const conclusion = decide({ interrupted: true, gaps: [{ text: 'the history was not judged' }] }, options, '');
+    (json ? (text: string) => process.stderr.write(text) : reportWriterFor(svg))(`${conclusion.text}\n`);
+    return exitCodeFor(conclusion);
+  }
   const unsaved = await saveHistorySvg(svg, checked, saveOutput);
-  reportWriterFor(svg)(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
   for (const warning of unsaved) process.stderr.write(`synod: ${warning}\n`);
-  return checked.exitCode;
+  reportWriterFor(svg)(json ? `${JSON.stringify(checkSummary(checked))}\n` : checkText(checked));
+  return exitCodeFor(checked.conclusion);
 }

@@ -5,38 +5,35 @@ import {
   type LinearizabilityVerdict,
 } from '#cluster/checks/linearizability/check.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
-import { tookNoEffect } from '#cluster/checks/linearizability/model.ts';
+import { observedValue, tookNoEffect } from '#cluster/checks/linearizability/model.ts';
 import { describeResult } from '#protocols/log-service/operation.ts';
-import { callText, countOf, objectsText } from '#cluster/checks/linearizability/sentences.ts';
+import { callText, countOf, objectsText, unwrittenText } from '#cluster/checks/linearizability/sentences.ts';
 import { optionOf, megabytes, type CheckedHistory } from '#session/terminal/check/summary.ts';
+import { shellWord } from '#util/shell-word.ts';
 
 /** A longer order is left to `--json`. */
 const WHOLE_ORDER_MAX = 20;
 
-export function checkText({
-  history: { calls },
-  model,
-  verdict,
-  seconds,
-  answered,
-  program,
-  incident,
-  warnings,
-}: CheckedHistory): string {
-  if (verdict === null) return 'Nothing to check: no client asked anything, so there is no history.\n';
-  const head = `${countOf(calls.length, 'operation')} of ${countOf(new Set(calls.map(({ client }) => client)).size, 'client')}, model ${model}`;
-  const lines = [head];
+export function checkText(checked: CheckedHistory): string {
+  const { history, model, verdict, state, branch, answered, program, incident, warnings, conclusion } = checked;
+  if (verdict === null) return `${conclusion.text}\n`;
+  const { calls } = history;
+  const clients = countOf(new Set(calls.map(({ client }) => client)).size, 'client');
+  const where = branch === undefined ? '' : `, branch ${JSON.stringify(branch)}`;
+  const lines = [`${countOf(calls.length, 'operation')} of ${clients}, model ${model}${where}`];
   if (incident !== null) lines.push(`NOT LINEARIZABLE: ${incidentLines(incident).join('\n  ')}`);
-  else if (program?.state !== 'unanswered') lines.push(...verdictLines(calls, verdict, seconds));
+  // An order of a part is no verdict on the whole.
+  else if (verdict.type !== 'linearizable' || state === 'passed') lines.push(...verdictLines(verdict, checked));
   if (program !== null) lines.push(program.text);
-  else if (answered !== null)
+  else if (answered.answered < answered.invoked)
     lines.push(`${answered.answered} ok, ${answered.failed} failed, ${answered.unknown} with an unknown outcome.`);
-  // A program's own verdict already says that nothing was answered.
-  if (program === null) lines.push(...warnings.map((warning) => `Warning: ${warning}.`));
-  return `${lines.join('\n')}\n`;
+  return `${[...lines, ...warnings.map((warning) => `Warning: ${warning}.`), conclusion.text].join('\n')}\n`;
 }
 
-function verdictLines(calls: readonly Call[], verdict: LinearizabilityVerdict, seconds: number): string[] {
+function verdictLines(
+  verdict: LinearizabilityVerdict,
+  { history: { calls }, seconds, mayLackInitial }: CheckedHistory,
+): string[] {
   const after = `(${countOf(verdict.states, 'state')})`;
   switch (verdict.type) {
     case 'linearizable':
@@ -54,11 +51,14 @@ function verdictLines(calls: readonly Call[], verdict: LinearizabilityVerdict, s
       ];
     }
     case 'violation':
-      return [`NOT LINEARIZABLE: no order explains every answer ${after}`, ...failureLines(calls, verdict.failure)];
+      return [
+        `NOT LINEARIZABLE: no order explains every answer ${after}`,
+        ...failureLines(calls, verdict.failure, mayLackInitial),
+      ];
   }
 }
 
-function failureLines(calls: readonly Call[], failure: LinearizabilityFailure): string[] {
+function failureLines(calls: readonly Call[], failure: LinearizabilityFailure, mayLackInitial: boolean): string[] {
   const { objects, calls: part, longest, clash = [] } = failure;
   const { order, blocked, answer, isGuess } = longest[0]!;
   const among = `of ${countOf(part.length, 'operation')} on ${objectsText(objects)}`;
@@ -69,13 +69,16 @@ function failureLines(calls: readonly Call[], failure: LinearizabilityFailure): 
       : `  The first wrong reply, ${among}:`,
     listed(blocked),
   ];
+  const unwritten = unwrittenText(calls, failure);
   const shown = clash.slice(0, CLASH_SHOWN);
   if (clash.length > 0) lines.push('  It clashes with:', ...shown.map(listed));
-  else lines.push('  It is wrong by itself: no other operation could have led to that answer.');
+  else lines.push(`  It is wrong by itself: ${unwritten ?? 'no other operation could have led to that answer'}.`);
   if (clash.length > shown.length) lines.push(`    and ${clash.length - shown.length} more, which --json lists`);
   const would = `it would be answered ${describeResult(answer)}`;
   if (tookNoEffect(calls[blocked]!)) lines.push('  Earlier replies show that it took effect.');
   else if (order.length === 0) lines.push(`  As the first operation, ${would}.`);
   else lines.push(`  In one order of the other operations, ${would}.`);
+  if (mayLackInitial && unwritten !== null && order.length === 0)
+    lines.push(`  If the keys start with that value, give --initial ${shellWord(observedValue(calls[blocked]!)!)}.`);
   return lines;
 }

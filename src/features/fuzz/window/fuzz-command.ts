@@ -19,9 +19,7 @@ export function commandLineOf(
   windows: boolean,
 ): string {
   const scope = { nodes, only: only?.join(',') };
-  const target = program
-    ? { ...optionsOf(program, windows), ...scope, plan }
-    : { protocol, mutant, ...scope, plan };
+  const target = program ? { ...optionsOf(program, windows), ...scope, plan } : { protocol, mutant, ...scope, plan };
   const options = Object.entries({ ...target, seed, runs: 1 });
   return [
     'synod fuzz',

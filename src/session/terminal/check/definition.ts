@@ -1,7 +1,7 @@
 import { modelNames } from '#cluster/checks/linearizability/history.ts';
 import { parseCount, parseDecimal } from '#util/spelling.ts';
 import { choice, count, path, quantity, seconds, text } from '../options/values.ts';
-import { flag, option, defineCommand, type RequestOf } from '../options/declare.ts';
+import { flag, option, defineCommand, requirement, type RequestOf } from '../options/declare.ts';
 import { branch, cluster, savedRun, strict } from '../options/shared.ts';
 
 const megabytes = quantity('MB', 'from 1 to 1000000 megabytes, such as 500 or 2GB', [1, 1_000_000], (given) => {
@@ -21,7 +21,7 @@ export const checkDefinition = defineCommand(
       seconds: option(seconds, 'give up after N seconds', 60),
       memory: option(megabytes, 'give up when the search takes this much memory', 1000),
       states: option(count(1), 'give up after N states'),
-      requireComplete: flag('exit with 7 if no operation succeeded'),
+      ...requirement('requireComplete', 'a history in which no operation succeeded, or a part was not judged'),
       strict,
       svg: option(path, 'save a picture of the history; - is standard output'),
       branch,
@@ -32,7 +32,7 @@ export const checkDefinition = defineCommand(
       'synod check stale-read --svg history.svg',
       'synod check history.json --model register',
       'synod check history.edn',
-      'synod check store/lin-kv/latest --require-complete',
+      'synod check store/lin-kv/latest',
     ],
   },
   ({ memory, ...values }, [file]) => ({ type: 'check', file: file!, megabytes: memory, ...values }),

@@ -1,158 +1,141 @@
-import { Trail } from '#cluster/checks/incident/trail.ts';
 import { wrongReplyIn } from '#cluster/checks/incident/wrong-reply.ts';
 import { countAnswers, historyStateOf, programVerdict } from '#cluster/checks/linearizability/answered.ts';
 import { explainHistorySteps } from '#cluster/checks/linearizability/blame.ts';
-import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '#cluster/checks/linearizability/faults.ts';
-import { HistoryRecorder, type ClientHistory } from '#cluster/checks/linearizability/history.ts';
+import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
+import { initialHints } from '#cluster/checks/linearizability/initial-hint.ts';
 import { withInitial } from '#cluster/checks/linearizability/initial.ts';
-import { historySvg } from '#view/history/history-svg.ts';
-import { readHistory } from '#cluster/checks/linearizability/read-file.ts';
-import { readEvents } from '#cluster/events/packed-events.ts';
-import { isJepsenHistory } from '#cluster/run-file/kind.ts';
+import { readHistory, type ReadHistory } from '#cluster/checks/linearizability/read-file.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
-import { tickText } from '#util/format.ts';
-import { WriteError, saveText } from '#util/system/write-file.ts';
+import { historyFindings } from '#scenario/judge/history-findings.ts';
+import { asOption, decide, type Findings } from '#scenario/judge/verdict.ts';
 import { openRunFile, type OpenedRun } from '#scenario/run-file.ts';
-import { UsageError } from '../options/values.ts';
+import { tickText } from '#util/format.ts';
+import { withNames } from '#util/names.ts';
+import { shellWord } from '#util/shell-word.ts';
+import { finishInTurns } from '#util/system/turn.ts';
+import { WriteError, saveText } from '#util/system/write-file.ts';
+import { historySvg } from '#view/history/history-svg.ts';
 import { selectBranch } from '../files/branch.ts';
-import type { CheckCommandOptions } from './definition.ts';
-import { NOTHING_SUCCEEDED, MEGABYTE, type CheckedHistory } from './summary.ts';
-import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
-import { withNames, type Names } from '#util/names.ts';
-import { replayInline } from '../drive/inline.ts';
 import { assertFileKind } from '../files/file-kind.ts';
 import { inputName } from '../files/input.ts';
-import { strictExitCode } from '../run/conclude.ts';
-import { initialHints } from '#cluster/checks/linearizability/initial-hint.ts';
-import { finishInTurns } from '#util/system/turn.ts';
-import { shellWord } from '#util/shell-word.ts';
+import { UsageError } from '../options/values.ts';
+import type { CheckCommandOptions } from './definition.ts';
+import { replayForHistory, type RunHistory } from './run-history.ts';
+import { MEGABYTE, optionOf, type CheckedHistory } from './summary.ts';
 
 interface JudgedHistory extends CheckedHistory {
   readonly faults: readonly FaultSpan[];
-  readonly exitCode: number;
+}
+
+type SearchedHistory = Omit<JudgedHistory, 'conclusion'> & { readonly findings: Findings };
+
+interface CheckRequest extends CheckCommandOptions {
+  /** Messages then name the library's options instead of flags. */
+  readonly isLibrary?: boolean;
 }
 
 /** Checks the text of a history or saved run. Returns null if interrupted. */
 export async function judgeHistory(
   text: string,
-  { file, branch, model, initial, seconds, megabytes, states, requireComplete, strict, json }: CheckCommandOptions,
+  request: CheckRequest,
   signal: AbortSignal,
-  adviseInitial = (value: string) => `give --initial ${shellWord(value)}`,
 ): Promise<JudgedHistory | null> {
+  const { file, branch, isLibrary } = request;
   const name = inputName(file);
   assertFileKind(['run', 'history'], file, text);
   const isRun = isRunFile(text);
   if (!isRun && branch !== null)
     throw new UsageError((flag) => `${flag('branch')}: ${file} is a history, and only runs have branches`);
-  const seen = isRun
-    ? await replayForHistory(selectBranch(openRunFile(text, name), branch), name, signal)
-    : readHistory(text, name);
-  if (seen === null || signal.aborted) return null;
-  const [history, faults] = [withInitial(seen, initial), seen.faults ?? []];
-  const against = model ?? history.model;
+  const searched = isRun
+    ? await searchBranches(openRunFile(text, name), request, signal)
+    : await search(readHistory(text, name), request, signal);
+  if (searched === null) return null;
+  const { findings, ...checked } = searched;
+  const passed = findings.gaps?.length ? 'no violation was found' : 'the history is linearizable';
+  const all = { ...findings, warnings: checked.warnings };
+  return { ...checked, conclusion: decide(all, request, passed, isLibrary ? asOption : undefined) };
+}
+
+/**
+ * Checks the named branch, or else all. The result is that of the first with a violation, or else that of the open
+ * branch with the gaps of all.
+ */
+async function searchBranches(
+  file: OpenedRun,
+  request: CheckRequest,
+  signal: AbortSignal,
+): Promise<SearchedHistory | null> {
+  const searchRun = async (run: OpenedRun) => {
+    const seen = await replayForHistory(run, inputName(request.file), signal);
+    return seen && search(seen, request, signal);
+  };
+  const open = await searchRun(selectBranch(file, request.branch));
+  if (open === null || request.branch !== null || open.verdict?.type === 'violation') return open;
+  const gaps = [...(open.findings.gaps ?? [])];
+  for (const { id, name, run, end, digest } of file.tree.branches) {
+    if (id === file.tree.front) continue;
+    const other = await searchRun({ ...file, run, end, digest });
+    if (other === null) return null;
+    const inBranch = <Finding extends { text: string }>(all: readonly Finding[] = []) =>
+      all.map((one) => ({ ...one, text: `in the branch ${JSON.stringify(name)}, ${one.text}` }));
+    if (other.verdict?.type === 'violation')
+      return { ...other, branch: name, findings: { failures: inBranch(other.findings.failures) } };
+    // A branch that was left before the first reply has nothing that could be wrong.
+    if (other.state !== 'unanswered') gaps.push(...inBranch(other.findings.gaps));
+  }
+  const isOpen = open.state === 'passed' && gaps.length > 0;
+  return { ...open, state: isOpen ? 'unknown' : open.state, findings: { gaps } };
+}
+
+async function search(
+  seen: ReadHistory | RunHistory,
+  { model, initial, seconds, megabytes, states, json, isLibrary }: CheckRequest,
+  signal: AbortSignal,
+): Promise<SearchedHistory | null> {
+  if (signal.aborted) return null;
+  const run = 'trail' in seen ? seen : null;
+  const history = withInitial(seen, initial);
   const begun = performance.now();
   const elapsed = (): number => (performance.now() - begun) / 1000;
   const limits = {
-    model: against,
+    model: model ?? history.model,
     statesMax: states ?? Infinity,
     bytesMax: megabytes * MEGABYTE,
     late: () => elapsed() >= seconds,
   };
-  const empty = history.calls.length === 0;
-  const verdict = empty ? null : await finishInTurns(explainHistorySteps(history, limits), signal);
-  if (verdict === null && !empty) return null;
+  const verdict = await finishInTurns(explainHistorySteps(history, limits), signal);
+  if (verdict === null) return null;
+  const advise = (value: string) =>
+    isLibrary ? `give the option initial: ${JSON.stringify(value)}` : `give --initial ${shellWord(value)}`;
   // The keys of a run are known to start empty.
-  const isDoubtful = verdict?.type === 'violation' && !isRun;
-  const hints = isDoubtful ? await finishInTurns(initialHints(seen, initial, limits, adviseInitial), signal) : [];
+  const isDoubtful = verdict.type === 'violation' && run === null;
+  const hints = isDoubtful ? await finishInTurns(initialHints(seen, initial, limits, advise), signal) : [];
   if (hints === null) return null;
-  const isProgram = 'protocol' in seen && seen.protocol === PROGRAM;
-  const counts = countAnswers(seen.calls);
-  const full = 'full' in seen && seen.full;
-  const evidence = verdict && { verdict, answered: counts, full, isProgram };
-  const state = evidence && historyStateOf(evidence);
-  const answered = isProgram || requireComplete || (!isRun && isJepsenHistory(text)) ? counts : null;
-  const program = isProgram ? evidence && programVerdict(evidence) : null;
+  const [answered, isProgram] = [countAnswers(seen.calls), run?.isProgram ?? false];
+  const evidence = { verdict, answered, full: run?.full ?? false, isProgram, gaps: seen.gaps ?? [] };
   // Initial values are operations without events, which a run's explanation cannot tell.
-  const trail = isProgram && history.calls.length === seen.calls.length ? (seen as RunHistory).trail : null;
   const incident =
-    trail && verdict?.type === 'violation'
-      ? withNames(json ? undefined : (seen as RunHistory).names, () => wrongReplyIn(seen.calls, verdict.failure, trail))
+    run?.isProgram && initial === null && verdict.type === 'violation'
+      ? withNames(json ? undefined : run.names, () => wrongReplyIn(run.calls, verdict.failure, run.trail))
       : null;
-  // Unless more is demanded, an order without enough evidence gets only a warning.
-  const isOk = isProgram || requireComplete ? state === 'passed' : verdict?.type === 'linearizable';
-  const code = state === 'violation' ? EXIT_VIOLATION : isOk ? EXIT_OK : EXIT_UNKNOWN;
-  const warnings = [
-    ...(('warnings' in seen && seen.warnings) || []),
-    ...hints,
-    ...(state === 'unanswered' ? [NOTHING_SUCCEEDED] : []),
-    ...(state === 'unknown' && full
-      ? [`Only the first ${counts.invoked.toLocaleString('en')} operations were checked`]
-      : []),
-  ];
-  const exitCode = strict ? strictExitCode(code, warnings) : code;
+  const gaveUp =
+    verdict.type === 'unknown'
+      ? `the search gave up at its limit of ${verdict.limit}, which ${optionOf[verdict.limit].slice(isLibrary ? 2 : 0)} raises`
+      : undefined;
   return {
     incident,
     history,
-    model: against,
-    verdict,
+    model: limits.model,
+    verdict: answered.invoked === 0 ? null : verdict,
+    state: historyStateOf(evidence),
     seconds: elapsed(),
     answered,
-    program,
-    faults,
-    warnings,
-    exitCode,
+    program: isProgram ? programVerdict(evidence) : null,
+    mayLackInitial: isDoubtful && initial === null && hints.length === 0,
+    faults: seen.faults ?? [],
+    warnings: [...(seen.warnings ?? []), ...hints],
+    findings: historyFindings(evidence, gaveUp),
   };
-}
-
-interface RunHistory extends ClientHistory {
-  readonly protocol: string;
-  readonly names: Names | undefined;
-  readonly full: boolean;
-  readonly trail: Trail;
-  readonly faults: readonly FaultSpan[];
-}
-
-/** The result is null if the replay was interrupted. */
-async function replayForHistory(
-  { run, end, digest, readOnly }: OpenedRun,
-  name: string,
-  signal: AbortSignal,
-): Promise<RunHistory | null> {
-  if (readOnly !== '') throw new UsageError(`${name} cannot be checked. ${readOnly}`);
-  const recorder = new HistoryRecorder();
-  const trail = new Trail();
-  const faults: FaultEvent[] = [];
-  const replayed = await replayInline({
-    run,
-    end,
-    enough: () => signal.aborted,
-    listener: {
-      events: (packed) => {
-        for (const event of readEvents(packed)) {
-          recorder.take(event);
-          trail.take(event);
-          if (isFaultEvent(event)) faults.push(event);
-        }
-      },
-      problem: () => {},
-    },
-  });
-  if (!replayed.complete) return null;
-  const isSame = replayed.divergence === null && (digest === null || digest === replayed.digest);
-  const { protocol, names } = run.header;
-  if (isSame)
-    return {
-      ...recorder.history(),
-      full: recorder.full,
-      protocol,
-      names,
-      faults: withNames(names, () => faultsOf(faults)),
-      trail,
-    };
-  throw new UsageError(
-    `${name} cannot be checked: it does not replay exactly; synod replay ${name} says where it differs`,
-  );
 }
 
 /** Saves the picture, if a path is given. Returns a warning if there is nothing to draw. */

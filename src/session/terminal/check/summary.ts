@@ -1,25 +1,29 @@
 import { incidentLines, type Incident } from '#cluster/checks/incident/incident.ts';
-import type { AnswerCounts, ProgramVerdict } from '#cluster/checks/linearizability/answered.ts';
-import type { LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
-import type { ClientHistory, ModelName } from '#cluster/checks/linearizability/history.ts';
-import { failureText } from '#cluster/checks/linearizability/sentences.ts';
+import type { AnswerCounts, HistoryState, ProgramVerdict } from '#cluster/checks/linearizability/answered.ts';
+import type { LinearizabilityFailure, LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
+import type { Call, ClientHistory, ModelName } from '#cluster/checks/linearizability/history.ts';
+import { failureText, unwrittenText } from '#cluster/checks/linearizability/sentences.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
 
 export const MEGABYTE = 1_000_000;
-
-export const NOTHING_SUCCEEDED = 'No operation succeeded, so this verdict says nothing about the system';
 
 export interface CheckedHistory {
   readonly history: ClientHistory;
   readonly model: ModelName;
   /** Null if the history is empty. */
   readonly verdict: LinearizabilityVerdict | null;
+  readonly state: HistoryState;
+  /** Set if the history is that of another branch than the open one. */
+  readonly branch?: string;
   readonly seconds: number;
-  /** Set for a program's run and for Jepsen histories, where many operations can fail. */
-  readonly answered: AnswerCounts | null;
+  readonly answered: AnswerCounts;
   readonly program: ProgramVerdict | null;
   /** The first wrong reply in a program's run. */
   readonly incident: Incident | null;
+  /** Whether a file's keys were assumed to start empty, and no warning says so. */
+  readonly mayLackInitial: boolean;
   readonly warnings: readonly string[];
+  readonly conclusion: Conclusion;
 }
 
 /** The option that raises each limit. */
@@ -30,25 +34,28 @@ export function checkSummary({
   history: { calls },
   model,
   verdict,
+  state,
+  branch,
   seconds,
   answered,
-  program,
   incident,
   warnings,
+  conclusion,
 }: CheckedHistory) {
-  const type = program?.state === 'unanswered' ? program.state : (verdict?.type ?? ('none' as const));
+  const type = verdict === null ? ('none' as const) : state === 'passed' ? ('linearizable' as const) : state;
   return {
     type: 'summary' as const,
     verdict: type,
     model,
     operations: calls.length,
-    ...(answered && { answered }),
+    answered,
+    ...(branch !== undefined && { branch }),
     ...(incident && { explanation: incidentLines(incident) }),
     states: verdict?.states ?? 0,
     order: verdict?.type === 'linearizable' ? verdict.order : null,
     violation:
       verdict?.type === 'violation'
-        ? { property: 'Linearizability', text: failureText(calls, verdict.failure.longest[0]!), ...verdict.failure }
+        ? { property: 'Linearizability', text: violationText(calls, verdict.failure), ...verdict.failure }
         : null,
     ...(verdict?.type === 'unknown' && {
       limit: {
@@ -59,7 +66,12 @@ export function checkSummary({
       },
     }),
     warnings,
+    conclusion,
   };
+}
+
+function violationText(calls: readonly Call[], failure: LinearizabilityFailure): string {
+  return [failureText(calls, failure.longest[0]!), unwrittenText(calls, failure) ?? []].flat().join('; ');
 }
 
 export function megabytes(bytes: number): number {

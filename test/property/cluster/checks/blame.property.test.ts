@@ -162,9 +162,10 @@ it.each([
     'the earliest wrong reply is named, whatever its key',
     'c1 1-2 put x = 1: done; c1 3-4 get x: 1; c1 5-6 get x: 2; c2 7-8 get y: 1',
     2,
-    [0],
+    [],
   ],
   ['a read is wrong by itself if nothing has been written', 'c1 1-2 get x: nothing; c1 3-4 get x: 1', 1, []],
+  ['a write of another value does not matter', 'c1 1- put x = 7; c2 2-3 get x: 3; c3 4-5 put x = 3: done', 1, []],
   ['a failure is wrong if the write was read before', 'c1 1-9 put x = 1: did not happen; c2 2-3 get x: 1', 0, [1]],
   ['a read is wrong if its write failed before', 'c1 1-2 put x = 1: did not happen; c2 3-4 get x: 1', 1, [0]],
 ])('%s', (_, text, blocked, clash) => {

@@ -76,7 +76,7 @@ it('the types have every option of the command line', () => {
     "import type * as types from './index.cjs';",
     "export const start: [types.Source, types.ClusterOptions] = ['duel', { seed: 1 }];",
     declared('RunOptions', runCommand),
-    declared('HistoryOptions', checkCommand),
+    declared('HistoryOptions', checkCommand, 'noRequireComplete'),
     declared('TestOptions', testCommand, 'program', 'goLab'),
   ];
   expect(typeErrors(lines.join('\n'))).toEqual([]);

@@ -241,15 +241,21 @@ describe('an operation of a history', () => {
     [{ operation: 'get x', result: null }, /^operations\[1\] \(get x\) was not judged.*write "nothing"$/],
     [{ operation: 'get x' }, /was not judged/],
     [{ operation: 'put x = 2', result: null }, /write "done"$/],
-  ])('that returned without a result gets a warning: %j', async (other, warning) => {
-    expect(await checked(other)).toMatchObject({ exitCode: 0, warnings: [expect.stringMatching(warning)] });
-    expect(await checked(other, true)).toMatchObject({ exitCode: 7, verdict: 'linearizable' });
+  ])('that returned without a result keeps the history from passing: %j', async (other, warning) => {
+    expect(await checked(other)).toMatchObject({
+      exitCode: 7,
+      verdict: 'unknown',
+      warnings: [expect.stringMatching(warning)],
+      conclusion: { text: expect.stringMatching(/1 operation returned without a result.*requireComplete: false/) },
+    });
+    expect(await checked({ ...other, result: { type: 'unknown' } }, true)).toMatchObject({ exitCode: 0, warnings: [] });
   });
 
   it('that never returned needs none, unless no other was answered', async () => {
     const open = { client: 'b', operation: 'get x', result: null, invoked: 3, returned: null };
     expect(await checked(open, true)).toMatchObject({ exitCode: 0, warnings: [] });
-    expect((await checkHistory({ operations: [open] })).warnings).toEqual([expect.stringContaining('No operation')]);
+    expect(await checkHistory({ operations: [open] })).toMatchObject({ exitCode: 7, verdict: 'unanswered' });
+    expect(await checkHistory({ operations: [open] }, { requireComplete: false })).toMatchObject({ exitCode: 0 });
   });
 });
 
@@ -263,7 +269,6 @@ it('the check of a run whose history was cut says so', async () => {
     return history.call(Object.defineProperty(this, 'full', { value: true }));
   });
   onTestFinished(() => cut.mockRestore());
-  const warnings = [expect.stringMatching(/^Only the first \d+ operations were checked$/)];
-  expect(await checkHistory(out)).toMatchObject({ exitCode: 0, warnings });
-  expect(await checkHistory(out, { strict: true })).toMatchObject({ exitCode: 7, warnings });
+  const missing = [expect.stringMatching(/^only the first \d+ operations were checked$/)];
+  expect(await checkHistory(out)).toMatchObject({ exitCode: 7, verdict: 'unknown', conclusion: { missing } });
 });

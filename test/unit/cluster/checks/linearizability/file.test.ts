@@ -135,7 +135,7 @@ describe('a client history file', () => {
   it('the history parser lists the valid result types when one is unknown', () => {
     const strange = '{"client":"a","operation":"get x","result":{"type":"ok","value":"1"},"invoked":1,"returned":2}';
     expect(() => written(strange)).toThrow(
-      'operations[0].result.type must be one of begun, done, value, swapped, not-swapped, refused, did-not-happen, not "ok"',
+      'operations[0].result.type must be one of begun, done, value, swapped, not-swapped, refused, did-not-happen, unknown, not "ok"',
     );
   });
 

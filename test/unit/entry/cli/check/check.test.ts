@@ -7,7 +7,7 @@ import { readArguments } from '#entry/cli/arguments.ts';
 import { check } from '#entry/cli/check/check.ts';
 import { EXIT_OK, EXIT_UNKNOWN, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
 import { historyText } from '#cluster/checks/linearizability/file.ts';
-import { runFileText } from '#cluster/run-file/run-file.ts';
+import { parseRunFile, runFileText } from '#cluster/run-file/run-file.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { Refusal } from '#util/refusal.ts';
 import { libraryText } from '#scenario/library.ts';
@@ -30,7 +30,7 @@ const usual = {
   states: null,
   json: false,
   svg: null,
-  requireComplete: false,
+  requireComplete: true,
   strict: false,
 } as const;
 
@@ -43,20 +43,43 @@ async function checked(text: string, options: object = {}): Promise<{ code: numb
   return { code, printed };
 }
 
+const lastLine = (printed: string) => printed.trimEnd().split('\n').at(-1);
 const noted = (text: string) => historyText(historyFromNotation(text));
 
 describe('synod check', () => {
   const write = (end: string) =>
     ['invoke', end].map((type) => `{:process 0 :type :${type} :f :write :value 1}`).join('\n');
 
-  it('synod check --require-complete exits with 7 only if no operation succeeded', async () => {
-    expect((await checked(write('info'))).code).toBe(EXIT_OK);
-    expect((await checked(write('ok'), { requireComplete: true })).code).toBe(EXIT_OK);
-    for (const text of [write('info'), write('fail'), noted('c1 1- put x = 1')])
-      expect(await checked(text, { requireComplete: true })).toEqual({
-        code: EXIT_UNKNOWN,
-        printed: expect.stringContaining('No operation succeeded'),
-      });
+  it('synod check exits with 7 if no operation succeeded, unless that is accepted', async () => {
+    expect((await checked(write('ok'))).code).toBe(EXIT_OK);
+    for (const text of [write('info'), write('fail'), noted('c1 1- put x = 1')]) {
+      const { code, printed } = await checked(text);
+      expect(code).toBe(EXIT_UNKNOWN);
+      expect(printed).not.toContain('Linearizable');
+      expect(lastLine(printed)).toBe('Incomplete: no operation succeeded. To accept that, give --no-require-complete.');
+      expect(JSON.parse((await checked(text, { json: true })).printed)).toMatchObject({ verdict: 'unanswered' });
+      const accepted = await checked(
+        text,
+        readArguments(['check', join(folder, 'history.json'), '--no-require-complete']),
+      );
+      expect(accepted.code).toBe(EXIT_OK);
+      expect(lastLine(accepted.printed)).toBe('Passed: no violation was found. Accepted: no operation succeeded.');
+    }
+  });
+
+  it('synod check says that nobody had written a value, and names --initial only for the first operation', async () => {
+    const early = noted('c1 1- put x = 7; c2 2-3 get x: 3; c3 4-5 put x = 3: done');
+    const { printed } = await checked(early);
+    expect(printed).toContain('It is wrong by itself: nobody had written 3.');
+    expect(printed).toContain('give --initial 3.');
+    expect(JSON.parse((await checked(early, { json: true })).printed).violation).toMatchObject({
+      clash: [],
+      text: expect.stringContaining('nobody had written 3'),
+    });
+    expect((await checked(early, { initial: '3' })).code).toBe(EXIT_OK);
+    const late = await checked(noted('c1 0-1 put x = 7: done; c2 2-3 get x: 3'));
+    expect(late.printed).toContain('nobody had written 3');
+    expect(late.printed).not.toContain('--initial');
   });
 
   it("synod check finds the history in a test's, a workload's or a store's folder", async () => {
@@ -87,7 +110,7 @@ describe('synod check', () => {
       ]),
     ).toEqual({
       type: 'check',
-      requireComplete: false,
+      requireComplete: true,
       strict: false,
       branch: null,
       initial: null,
@@ -123,7 +146,9 @@ describe('synod check', () => {
   it('synod check leaves a long order to --json', async () => {
     const writes = Array.from({ length: 30 }, (_, at) => `c1 ${2 * at}-${2 * at + 1} put x = ${at}: done`);
     const { printed } = await checked(noted(writes.join('; ')));
-    expect(printed).toMatch(/^30 operations .*\nLinearizable: one order explains every answer .* --json lists it\.\n$/);
+    expect(printed).toMatch(
+      /^30 operations .*\nLinearizable: one order explains every answer .* --json lists it\.\nPassed: .*\n$/,
+    );
   });
 
   it('synod check lists the unanswered commit that a read has seen in part', async () => {
@@ -206,6 +231,8 @@ describe('synod check', () => {
 });
 
 describe('synod check on a saved run', () => {
+  const readsFromLog = (text: string) => text.replace('reads: local', 'reads: log');
+
   function savedRun(name: string, change: (text: string) => string = (text) => text): string {
     const { title, header, until } = runOf(change(libraryText(name)));
     const cluster = new InlineCluster(header);
@@ -219,10 +246,7 @@ describe('synod check on a saved run', () => {
     expect(stale.code).toBe(EXIT_VIOLATION);
     expect(JSON.parse(stale.printed)).toMatchObject({ operations: 4, violation: { property: 'Linearizability' } });
     vi.restoreAllMocks();
-    const careful = await checked(
-      savedRun('stale-read', (text) => text.replace('reads: local', 'reads: log')),
-      { json: true },
-    );
+    const careful = await checked(savedRun('stale-read', readsFromLog), { json: true });
     expect(careful.code).toBe(EXIT_OK);
     expect(JSON.parse(careful.printed)).toMatchObject({ operations: 4, violation: null });
   });
@@ -238,6 +262,33 @@ describe('synod check on a saved run', () => {
     expect((await checked(savedRun('stale-read'), { svg })).code).toBe(EXIT_VIOLATION);
     expect(readFileSync(svg, 'utf8')).toMatch(/^<svg [^]*n1 n2 c1 \| n3 n4 n5 c2[^]*✕ get x → old[^]*<\/svg>\n$/);
     await expect(checked(savedRun('stale-read'), { svg: join(folder, 'nowhere', 'a.svg') })).rejects.toThrow('--svg: ');
+  });
+
+  it('synod check does not pass a run without a digest, and still finds its violation', async () => {
+    const without = (text: string) => text.replace(/"digest": "\w+"/, '"digest": null');
+    const careful = without(savedRun('stale-read', readsFromLog));
+    const { code, printed } = await checked(careful);
+    expect([code, lastLine(printed)]).toEqual([EXIT_UNKNOWN, expect.stringContaining('has no digest')]);
+    expect((await checked(careful, { requireComplete: false })).code).toBe(EXIT_OK);
+    expect((await checked(without(savedRun('stale-read')))).code).toBe(EXIT_VIOLATION);
+  });
+
+  it('synod check judges every branch, unless one is named', async () => {
+    const file = parseRunFile(savedRun('stale-read'), 'run');
+    const whole = { ...file.tree.branches[0]!, name: 'Whole' };
+    const cluster = new InlineCluster(file.run.header);
+    cluster.runUntil(5_500_000);
+    const early = {
+      run: cluster.run(),
+      end: { at: cluster.now, seq: cluster.scheduler.log.seq },
+      digest: cluster.digest,
+    };
+    const branches = [whole, { ...whole, ...early, id: 2, name: 'Early', parent: 1, forkedAt: early.end }];
+    const text = runFileText({ ...file, ...early, tree: { branches, front: 2 } });
+    const { code, printed } = await checked(text);
+    expect(code).toBe(EXIT_VIOLATION);
+    expect(lastLine(printed)).toBe('Failed: in the branch "Whole", the history is not linearizable.');
+    expect((await checked(text, { branch: 'Early' })).code).toBe(EXIT_OK);
   });
 
   it('synod check rejects a run that does not replay to its digest', async () => {
