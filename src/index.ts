@@ -13,6 +13,7 @@ export type {
   RunEvent,
   RunOptions,
   RunResult,
+  SaveOptions,
   Source,
   TestOptions,
   TestResult,

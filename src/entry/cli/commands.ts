@@ -22,8 +22,9 @@ const core = [
   }),
   subcommand(libraryCommand, {
     out: 'text',
-    async run({ out, text }) {
-      await (await import('#session/terminal/files/files.ts')).printOrSave(out, text);
+    writes: 'story',
+    async run(request) {
+      await (await import('#session/terminal/files/files.ts')).printOrSave(request, request.text, 'story');
       return EXIT_OK;
     },
   }),
@@ -33,6 +34,7 @@ const core = [
   }),
   subcommand(exportCommand, {
     out: 'document',
+    writes: 'export',
     run: async (request) =>
       request.format === 'page'
         ? (await import('./export/page.ts')).exportPage(request)

@@ -21,9 +21,10 @@ import { refuseValue, timeOf, parseOptions, typedOptions } from './options.ts';
 import { publicError, withoutLines } from './refusals.ts';
 import { RunRecorder } from './run-recorder.ts';
 import { readScenario, textOf } from './source.ts';
-import type { Cluster, ClusterOptions, Command, RunResult, Source } from './types.ts';
+import type { Cluster, ClusterOptions, Command, RunResult, SaveOptions, Source } from './types.ts';
 import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 import { fileProblemText } from '#cluster/run-file/error.ts';
+import { isSwitchedOn } from '#session/terminal/options/declare.ts';
 
 /** The start of the path of a field in a scenario's only command. */
 const COMMAND_FIELD = /^commands\[0\]\.?/;
@@ -159,10 +160,11 @@ class SteppedCluster implements Cluster {
     return this.#recorder.result(driveResultOf(this.#cluster), this.#read.remarks);
   }
 
-  async save(path: string): Promise<void> {
+  async save(path: string, options: SaveOptions = {}): Promise<void> {
     try {
       if (typeof path !== 'string' || path === '') refuseValue('path', 'the name of a file', path);
-      await this.#recorder.save(path, driveResultOf(this.#cluster));
+      const overwrite = typedOptions(options, ['overwrite']).some(([key, typed]) => isSwitchedOn(typed, key));
+      await this.#recorder.save(path, driveResultOf(this.#cluster), overwrite);
     } catch (error) {
       throw publicError(error, 'save');
     }

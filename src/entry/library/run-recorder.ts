@@ -6,7 +6,8 @@ import { RunReport } from '#session/terminal/run/report.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
 import { savedRunText } from '#session/terminal/run/save.ts';
 import type { PackedEvents } from '#cluster/events/packed-events.ts';
-import { saveText } from '#util/system/write-file.ts';
+import { guardReplacement } from '#session/terminal/files/replacement.ts';
+import { saveFile } from '#session/terminal/files/save-file.ts';
 import { DigestWatch } from '#scenario/digest-watch.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import type { RunEvent, RunResult } from './types.ts';
@@ -60,7 +61,9 @@ export class RunRecorder implements DriveListener {
     return { ...summary, digest: driven.digest, exitCode, seed: driven.run.header.seed, warnings };
   }
 
-  async save(path: string, driven: DriveResult): Promise<void> {
-    await saveText(path, savedRunText(driven, this.#scenario, this.#watch));
+  async save(path: string, driven: DriveResult, overwrite: boolean): Promise<void> {
+    const text = savedRunText(driven, this.#scenario, this.#watch);
+    if (!overwrite) guardReplacement({ field: 'path', path, kind: 'run', text, notes: this.#scenario.notes });
+    await saveFile(path, text, 'run');
   }
 }

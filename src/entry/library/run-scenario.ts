@@ -4,7 +4,7 @@ import { driveInline } from '#session/terminal/drive/inline.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
 import { saveStderr } from '#session/terminal/program/stderr.ts';
 import { withNetwork, builtInRun, SEED_COUNT } from '#session/terminal/run/plan.ts';
-import { checkWritable } from '#session/terminal/run/save.ts';
+import { checkRunOutput } from '#session/terminal/run/save.ts';
 import { driveThreads } from '#session/terminal/drive/threads.ts';
 import type { ScenarioRun } from '#scenario/start.ts';
 import { withUntil } from '#scenario/trace/trace.ts';
@@ -43,7 +43,7 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
   if (until === null) throw new Refusal('the run has no end: set until in the scenario or the options, such as "30 s"');
   const program = features.programFor(read, request, options.cwd);
   guardOutputs(request, program?.files);
-  if (out !== null) await checkWritable(out);
+  if (out !== null) await checkRunOutput(out, request.overwrite, read?.notes);
   const seed = request.seed ?? randomInt(SEED_COUNT);
   const remarks = [...(read?.remarks ?? [])];
 
@@ -56,7 +56,7 @@ async function run(source: Source | null, options: RunOptions): Promise<RunResul
     const listener = new RunRecorder(scenario, request, options.onEvent);
     const driven = await drive({ header: scenario.header, until, speed: speed ?? 'max', signal, listener });
     signal.throwIfAborted();
-    if (out !== null) await listener.save(out, driven);
+    if (out !== null) await listener.save(out, driven, request.overwrite);
     const result = listener.result(driven, remarks);
     const warnings = [...result.warnings];
     if (stderr !== null) await saveStderr(stderr, driven.run, (warning) => warnings.push(warning));

@@ -110,7 +110,12 @@ interface WithoutScenario {
   readonly mutant?: string;
 }
 
-export interface RunOptions extends ClusterOptions, ProgramOptions, WithoutScenario {
+export interface SaveOptions {
+  /** Replaces an output file even if Synod did not write it, or it was edited since. */
+  readonly overwrite?: boolean;
+}
+
+export interface RunOptions extends SaveOptions, ClusterOptions, ProgramOptions, WithoutScenario {
   /** Replaces the scenario's end: a time with its unit, such as `30 s`. */
   readonly until?: string;
   /** A file to save the run in. */
@@ -133,7 +138,7 @@ export interface RunOptions extends ClusterOptions, ProgramOptions, WithoutScena
   readonly requireRecovery?: boolean;
 }
 
-export interface HistoryOptions extends Cancellable, Strictness {
+export interface HistoryOptions extends SaveOptions, Cancellable, Strictness {
   /** By default that of the history. */
   readonly model?: 'register' | 'transactions' | 'database';
   /** The value of every key at the start. */
@@ -607,5 +612,5 @@ export interface Cluster {
   /** Judges the run so far. */
   result(): RunResult;
   /** Saves the run so far, for `synod app` or `synod replay`. */
-  save(path: string): Promise<void>;
+  save(path: string, options?: SaveOptions): Promise<void>;
 }

@@ -2,6 +2,7 @@
 import { guardOutputs, type FolderUse } from './files/output-guard.ts';
 import { JOURNAL_NAME } from './jobs/resume.ts';
 import type { CommandDeclaration } from './options/declare.ts';
+import type { OutputKind } from './files/output-kinds.ts';
 
 export interface CliRequest {
   readonly type: string;
@@ -28,6 +29,8 @@ interface Parser<Request> extends CommandDeclaration {
 
 interface Behaviour<Request> {
   readonly out?: OutKind;
+  /** The kind of that text or document. It replaces only a file of its own kind. */
+  readonly writes?: OutputKind;
   /** Whether exit code 0 claims that a check has passed. */
   readonly givesVerdict?: boolean;
   /** Returns the exit code. Import the work on demand: compiling code is most of the start-up time. */
@@ -43,8 +46,8 @@ export function subcommand<Request extends CliRequest>(
   return { ...parser, ...behaviour };
 }
 
-/** @throws UsageError if an output would replace an input or another output. */
-export function guardCommand({ out }: Subcommand, request: CliRequest): void {
+/** @throws UsageError if an output would replace an input, another output or a user's work. */
+export function guardCommand({ out, writes }: Subcommand, request: CliRequest): void {
   const folders = { ...(typeof out === 'object' && { out }), resume: { writes: JOURNAL_NAME, replaces: JOURNAL_NAME } };
-  guardOutputs(request, [], { folders, isSilent: out === 'text' || out === 'document' });
+  guardOutputs(request, [], { folders, kind: writes, isSilent: out === 'text' || out === 'document' });
 }

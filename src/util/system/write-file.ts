@@ -141,7 +141,7 @@ async function followLinks(path: string): Promise<string> {
 }
 
 /** Converts a system error to a `WriteError`. Bugs pass through, even if Node gives them a code. */
-function toWriteError(path: string, error: unknown): unknown {
+export function toWriteError(path: string, error: unknown): unknown {
   if (error instanceof WriteError || error instanceof TypeError || systemCode(error) === '') return error;
   const { reason, remedy } = systemFault(error, 'write');
   return new WriteError(path, reason, remedy, error);

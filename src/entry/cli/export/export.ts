@@ -1,4 +1,5 @@
-import { checkTarget, saveText } from '#util/system/write-file.ts';
+import { saveDocument } from '#session/terminal/files/files.ts';
+import { checkOutput } from '#session/terminal/files/save-file.ts';
 import { UsageError } from '#session/terminal/options/values.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
 import { EXIT_INTERRUPTED, EXIT_OK } from '#session/launch/exit-codes.ts';
@@ -26,12 +27,13 @@ export async function exportRun({
   untilEvent,
   step,
   out,
+  overwrite,
 }: ExportOptions): Promise<number> {
   const name = inputName(file);
   const opened = await openPlayedRun({ file, branch, cluster }, stretch.until < Infinity ? stretch.until : null);
   const { readOnly } = opened;
   if (readOnly !== '') throw new UsageError(`${name} cannot be exported. ${readOnly}`);
-  if (out !== null) await checkTarget(out);
+  if (out !== null) await checkOutput(out);
   const pieces: string[] = [];
   let length = 0;
 
@@ -66,6 +68,6 @@ export async function exportRun({
     );
   });
   if (!complete) return EXIT_INTERRUPTED;
-  if (out !== null) await saveText(out, pieces.join(''));
+  if (out !== null) await saveDocument({ out, overwrite }, pieces.join(''), 'export');
   return EXIT_OK;
 }

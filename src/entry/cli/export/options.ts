@@ -2,7 +2,7 @@ import { extname } from 'node:path';
 import { formatNames, formats, type FormatName } from '#view/exports/formats.ts';
 import { choice, count, duration, moment, path, STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { option, type RequestOf } from '#session/terminal/options/declare.ts';
-import { branch, cluster, groupsValue, playedRun, untilEvent } from '#session/terminal/options/shared.ts';
+import { branch, cluster, groupsValue, overwrite, playedRun, untilEvent } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 
 const CHOICES = [...formatNames, 'page'] as const;
@@ -28,6 +28,7 @@ export const exportCommand = declareCommand(
     operand: { ...playedRun, syntax: '[FILE]' },
     options: {
       out: option(path, 'file to write; by default -, standard output'),
+      overwrite,
       format: option(
         {
           ...choice(CHOICES, (given) => (given.toLowerCase() === 'page' ? 'page' : formatOf(given))),
@@ -67,6 +68,7 @@ export const exportCommand = declareCommand(
         format: 'page',
         file: file ?? null,
         cluster: values.cluster,
+        overwrite: values.overwrite,
         out: out === STDIO ? null : out,
       } as const;
     }

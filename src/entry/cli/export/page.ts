@@ -5,12 +5,12 @@ import { readRun } from '#session/terminal/files/clusters.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
 import { STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { readPageTemplate } from '#session/files/page-template.ts';
-import { checkTarget } from '#util/system/write-file.ts';
+import { checkOutput } from '#session/terminal/files/save-file.ts';
 import { EXIT_OK } from '#session/launch/exit-codes.ts';
 import { findProtocol, findStory } from '#session/launch/file-or-story.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish, replayTo } from '#cluster/inline/replay.ts';
-import { printWarnings, saveOutput } from '#session/terminal/files/files.ts';
+import { printWarnings, saveDocument } from '#session/terminal/files/files.ts';
 import type { PageOptions } from './options.ts';
 import { impossibleStepWarnings } from '#session/terminal/files/played-run.ts';
 import { isHandCommand } from '#cluster/commands/commands.ts';
@@ -19,13 +19,13 @@ import type { DocumentStart } from '#session/files/document-readers.ts';
 import { features } from '../features.ts';
 
 /** @throws Refusal if the page could not open the file; WriteError */
-export async function exportPage({ file, cluster, out }: PageOptions): Promise<number> {
+export async function exportPage({ file, cluster, out, overwrite }: PageOptions): Promise<number> {
   const source = file === null ? null : await sourceOf(file, cluster);
   const { title, remarks } = source === null ? { title: '', remarks: [] } : await tryOut(source);
-  if (out !== null) await checkTarget(out);
+  if (out !== null) await checkOutput(out);
   printWarnings(remarks);
   const template = await readPageTemplate();
-  await saveOutput(out ?? STDIO, source === null ? template : livePage(template, source, title));
+  await saveDocument({ out, overwrite }, source === null ? template : livePage(template, source, title), 'export');
   return EXIT_OK;
 }
 

@@ -11,7 +11,7 @@ import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
 import { play } from '#session/terminal/run/play.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
 import { SEED_COUNT, builtInRun, otherPartWarnings, type ScenarioWarnings } from '#session/terminal/run/plan.ts';
-import { checkWritable } from '#session/terminal/run/save.ts';
+import { checkRunOutput } from '#session/terminal/run/save.ts';
 import { loadRunParts } from '../features.ts';
 
 /** @throws UsageError, ScenarioError or RunFileError if the input is invalid. */
@@ -26,7 +26,7 @@ export async function run(given: ParsedRunOptions): Promise<number> {
       warned: [...read.warned, ...read.remarks],
     });
   }
-  if (options.out !== null && options.out !== STDIO) await checkWritable(options.out);
+  if (options.out !== null && options.out !== STDIO) await checkRunOutput(options.out, options.overwrite, read?.notes);
   const seed = options.seed ?? randomInt(SEED_COUNT);
   const programCode = await runProgram(read, seed, options);
   if (programCode !== null) return programCode;

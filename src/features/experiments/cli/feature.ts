@@ -16,7 +16,11 @@ export const experiments = {
     }),
     subcommand(atlasCommand, {
       // atlas.json in the output folder may also be one of the inputs, because merging only adds cells to that file.
-      out: { writes: /^atlas(?:\.json|(?:-directed)?\.svg)$/i, replaces: /^atlas(?:-directed)?\.svg$/i },
+      out: {
+        writes: /^atlas(?:\.json|(?:-directed)?\.svg)$/i,
+        replaces: /^atlas(?:-directed)?\.svg$/i,
+        kind: 'picture',
+      },
       async run(request) {
         const { atlas, mergeAtlas } = await import('./atlas/atlas.ts');
         return request.type === 'atlas' ? atlas(request) : mergeAtlas(request);

@@ -7,10 +7,12 @@ export const teaching = {
   commands: [
     subcommand(practiceCommand, {
       out: 'document',
+      writes: 'practice',
       run: async (request) => (await import('./practice/practice.ts')).practice(request),
     }),
     subcommand(gradeCommand, {
       out: 'text',
+      writes: 'grades',
       givesVerdict: true,
       run: async (request) => (await import('./grade/grade.ts')).grade(request),
     }),

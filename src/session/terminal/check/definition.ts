@@ -2,7 +2,7 @@ import { modelNames } from '#cluster/checks/linearizability/history.ts';
 import { parseCount, parseDecimal } from '#util/spelling.ts';
 import { choice, count, path, quantity, seconds, text } from '../options/values.ts';
 import { flag, option, defineCommand, requirement, type RequestOf } from '../options/declare.ts';
-import { branch, cluster, savedRun, strict } from '../options/shared.ts';
+import { branch, cluster, overwrite, savedRun, strict } from '../options/shared.ts';
 
 const megabytes = quantity('MB', 'from 1 to 1000000 megabytes, such as 500 or 2GB', [1, 1_000_000], (given) => {
   const [, digits, prefix] = /^(.+)([mg])b?$/i.exec(given) ?? [];
@@ -24,6 +24,7 @@ export const checkDefinition = defineCommand(
       ...requirement('requireComplete', 'a history in which no operation succeeded, or a part was not judged'),
       strict,
       svg: option(path, 'save a picture of the history; - is standard output'),
+      overwrite,
       branch,
       cluster,
       json: flag('print the result as one line of JSON'),

@@ -13,11 +13,12 @@ import { tickText } from '#util/format.ts';
 import { withNames } from '#util/names.ts';
 import { shellWord } from '#util/shell-word.ts';
 import { finishInTurns } from '#util/system/turn.ts';
-import { WriteError, saveText } from '#util/system/write-file.ts';
+import { WriteError } from '#util/system/write-file.ts';
 import { historySvg } from '#view/history/history-svg.ts';
 import { selectBranch } from '../files/branch.ts';
 import { assertFileKind } from '../files/file-kind.ts';
 import { inputName } from '../files/input.ts';
+import { saveFile } from '../files/save-file.ts';
 import { UsageError } from '../options/values.ts';
 import type { CheckCommandOptions } from './definition.ts';
 import { replayForHistory, type RunHistory } from './run-history.ts';
@@ -142,12 +143,12 @@ async function search(
 export async function saveHistorySvg(
   path: string | null,
   { history, faults, verdict }: JudgedHistory,
-  save: (path: string, text: string) => Promise<void> = saveText,
+  save = saveFile,
 ): Promise<string[]> {
   if (path === null) return [];
   if (verdict === null) return [`${path} was not written: there is nothing to draw`];
   try {
-    await save(path, historySvg(history, faults, verdict, tickText));
+    await save(path, historySvg(history, faults, verdict, tickText), 'picture');
     return [];
   } catch (error) {
     throw error instanceof WriteError && !error.isSystem

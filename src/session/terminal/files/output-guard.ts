@@ -1,14 +1,19 @@
-/** Refuses a command whose outputs would replace one of its inputs, or each other, before it starts. */
-import { fstatSync, readdirSync, realpathSync, statSync, type BigIntStats } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+/** Refuses a command whose outputs would replace one of its inputs, each other or a user's work, before it starts. */
+import { readdirSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
 import { STDIO, UsageError } from '../options/values.ts';
 import { LOG_NAME } from '../program/stderr.ts';
+import { fileIdentity, realPath } from './file-identity.ts';
+import type { OutputKind } from './output-kinds.ts';
+import { guardReplacement } from './replacement.ts';
 
 export interface FolderUse {
   /** Names of the files that the command may create. */
   readonly writes: RegExp;
   /** Matches the names of existing files that the command may change. */
   readonly replaces?: RegExp;
+  /** What replaces them. Absent if the command only adds to them. */
+  readonly kind?: OutputKind;
 }
 
 interface Outputs {
@@ -16,9 +21,11 @@ interface Outputs {
   readonly folders?: Readonly<Record<string, FolderUse>>;
   /** True if nothing is written to standard output. */
   readonly isSilent?: boolean;
+  /** What `out` gets, if it names a file. A run is left to `checkRunOutput`, which knows the scenario's notes. */
+  readonly kind?: OutputKind | undefined;
 }
 
-const LOGS = { writes: LOG_NAME, replaces: LOG_NAME };
+const LOGS: FolderUse = { writes: LOG_NAME, replaces: LOG_NAME, kind: 'log' };
 const INPUT_FIELDS = ['file', 'files', 'from', 'challenge'];
 const [STDIN, STDOUT] = [0, 1];
 
@@ -32,14 +39,20 @@ export function guardOutputs(request: object, programFiles: readonly string[] = 
     stringsIn(request, field)
       .filter((path) => path !== STDIO)
       .map((path) => ({ field, path }));
-  const files = ['svg', ...(outputs.folders?.out === undefined ? ['out'] : [])].flatMap(outputsIn);
+  const files = [
+    ...outputsIn('svg').map((output) => ({ ...output, kind: 'picture' as const })),
+    ...(outputs.folders?.out === undefined ? outputsIn('out') : []).map((output) => ({
+      ...output,
+      kind: outputs.kind,
+    })),
+  ];
   const folders = Object.entries({ ...outputs.folders, stderr: LOGS }).flatMap(([field, use]) =>
     outputsIn(field).map((output) => ({ ...output, ...use })),
   );
-  const replaced = folders.flatMap(({ field, path, replaces }) =>
+  const replaced = folders.flatMap(({ field, path, replaces, kind }) =>
     namesIn(path)
       .filter((name) => replaces?.test(name))
-      .map((name) => ({ field, path: join(path, name) })),
+      .map((name) => ({ field, path: join(path, name), kind })),
   );
   const printedTo = outputs.isSilent ? null : fileIdentity(STDOUT);
   for (const { field, path } of [...files, ...replaced]) {
@@ -61,6 +74,9 @@ export function guardOutputs(request: object, programFiles: readonly string[] = 
           (flag) => `${flag(file.field)} and ${flag(folder.field)} could both write ${file.path}; choose another name`,
         );
     }
+  if ('overwrite' in request && request.overwrite === true) return;
+  for (const { field, path, kind } of [...files, ...replaced])
+    if (kind !== undefined) guardReplacement({ field, path, kind });
 }
 
 function inputsOf(request: object, programFiles: readonly string[]): Set<string | null> {
@@ -70,33 +86,6 @@ function inputsOf(request: object, programFiles: readonly string[]): Set<string 
 
 function stringsIn(request: object, field: string): string[] {
   return [(request as Record<string, unknown>)[field]].flat().filter((value) => typeof value === 'string');
-}
-
-/** Identifies a regular file across all its names and links. Returns null if there is no such file. */
-export function fileIdentity(file: string | number): string | null {
-  let stats: BigIntStats;
-  try {
-    stats = typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
-  } catch {
-    // The command reports a bad path when it opens it.
-    return null;
-  }
-  if (!stats.isFile()) return null;
-  // Some network drives report inode 0 for every file.
-  if (stats.ino === 0n) return typeof file === 'number' ? null : realPath(file);
-  return `${stats.dev}:${stats.ino}`;
-}
-
-/** The path need not exist yet. */
-function realPath(path: string): string {
-  const absolute = resolve(path);
-  let real = absolute;
-  try {
-    real = realpathSync.native(absolute);
-  } catch {
-    if (dirname(absolute) !== absolute) real = join(realPath(dirname(absolute)), basename(absolute));
-  }
-  return process.platform === 'linux' ? real : real.toLowerCase();
 }
 
 function namesIn(folder: string): string[] {

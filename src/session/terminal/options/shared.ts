@@ -30,6 +30,7 @@ export const playedRun = { ...savedRun, help: 'a saved run, a scenario, a story,
 export const cluster = option(text('NAME'), 'cluster of a saved comparison, by title or number');
 export const branch = option(text('NAME'), 'branch of the saved run; by default the one that was open');
 export const outFile = option(path, 'write to this file, as UTF-8, instead of standard output');
+export const overwrite = flag('replace an output file even if Synod did not write it, or it was edited since');
 export const strict = flag('exit with 7 after any warning, such as about something that was not tested');
 /** What the pass of a single run needs. */
 export const runRequirements = {

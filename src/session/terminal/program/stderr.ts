@@ -2,10 +2,10 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import type { Run } from '#cluster/setup/run.ts';
-import { saveText } from '#util/system/write-file.ts';
 import { idOf, nameOf } from '#protocols/kit/protocol.ts';
 import { clockText } from '#util/format.ts';
 import { printableLine } from '#util/printable.ts';
+import { saveFile } from '../files/save-file.ts';
 
 const LAST_LINES = 6;
 export const LOG_NAME = /^n\d+\.log$/i;
@@ -45,9 +45,10 @@ export async function saveStderr(
   const lines = linesOf(journal);
   for (const server of header.nodes) {
     const own = lines.filter(({ node }) => node === server);
-    await saveText(
+    await saveFile(
       join(folder, `${idOf(server)}.log`),
       own.map(({ at, text }) => `${clockText(at)}  ${printableLine(text)}\n`).join(''),
+      'log',
     );
   }
   const written = header.nodes.map((server) => `${idOf(server)}.log`);

@@ -10,6 +10,7 @@ import {
   fileOrStory,
   mutant,
   mutantOf,
+  overwrite,
   playOptions,
   programOptions,
   refuseClusterOptions,
@@ -69,6 +70,7 @@ export const runDefinition = defineCommand(
       until: option(duration, 'virtual time at which the run ends: 30, 500ms, 2min'),
       speed: option(speed, 'speed of virtual time, 1/64 to 64, or max; by default max if the run has an end, else 1'),
       out: option(path, 'save the run; - is standard output'),
+      overwrite,
       ...playOptions('threads'),
     },
     examples: [

@@ -92,7 +92,7 @@ export async function play(
   let file = options.out;
   try {
     if (isUnique) file ??= join(await makeWorkFolder(), 'failed.synod');
-    if (file !== null) await saveOutput(file, savedRunText(driven, scenario, watch));
+    if (file !== null) await saveOutput(file, savedRunText(driven, scenario, watch), 'run');
   } catch (error) {
     report.problem('The run could not be saved', error instanceof Error ? error.message : String(error));
     report.end({

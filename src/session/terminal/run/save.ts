@@ -1,4 +1,4 @@
-import { checkTarget, WriteError } from '#util/system/write-file.ts';
+import { WriteError } from '#util/system/write-file.ts';
 import { singleBranchTree } from '#cluster/run-file/branches.ts';
 import { runFileText } from '#cluster/run-file/run-file.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
@@ -7,11 +7,17 @@ import manifest from '#package.json' with { type: 'json' };
 import type { DigestWatch } from '#scenario/digest-watch.ts';
 import { UsageError } from '../options/values.ts';
 import type { DriveResult } from '../drive/drive.ts';
+import { guardReplacement, type Output } from '../files/replacement.ts';
+import { checkOutput } from '../files/save-file.ts';
 
-/** This check makes a long run fail before it starts if its output cannot be saved. */
-export async function checkWritable(path: string): Promise<void> {
+/**
+ * Makes a long run fail before it starts if its output cannot be saved, or would replace a user's work.
+ * @param notes those of the run's scenario
+ */
+export async function checkRunOutput(path: string, overwrite: boolean, notes: Output['notes']): Promise<void> {
+  if (!overwrite) guardReplacement({ field: 'out', path, kind: 'run', notes });
   try {
-    await checkTarget(path);
+    await checkOutput(path);
   } catch (error) {
     throw error instanceof WriteError && !error.isSystem
       ? new UsageError((flag) => `${flag('out')}: ${error.message}`)

@@ -23,6 +23,7 @@ const usual = {
   speed: null,
   only: null,
   out: null,
+  overwrite: false,
   loss: null,
   latency: null,
   program: null,
@@ -35,6 +36,7 @@ const usual = {
 
 const usualReplay = {
   type: 'replay',
+  overwrite: false,
   branch: null,
   cluster: null,
   file: 'a.synod',

@@ -52,7 +52,7 @@ test.each(['lab.yaml', 'link.txt', 'class/zoë.synod'])('grade --out does not ov
 
 test('library --out saves the story', async () => {
   const { out, text } = libraryCommand.read(['figure-8', '--out', path('my.yaml')]);
-  await printOrSave(out, text);
+  await printOrSave({ out, overwrite: true }, text, 'story');
   expect(readFileSync(path('my.yaml'), 'utf8')).toBe(text);
   expect(text).toContain('protocol: raft');
 });

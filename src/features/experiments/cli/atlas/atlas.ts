@@ -5,7 +5,7 @@ import { atlasPlan, examplePlan } from '#features/experiments/atlas/job.ts';
 import { removeFile } from '#util/system/busy-files.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
 import { saveRunFile } from '#session/files/run-file.ts';
-import { saveText } from '#util/system/write-file.ts';
+import { saveFile } from '#session/terminal/files/save-file.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { addToAtlas, POSTERS, savedAtlas } from './folder.ts';
 import type { AtlasMergeOptions, AtlasOptions } from './options.ts';
@@ -99,6 +99,6 @@ async function savePoster(summary: AtlasSummary, out: string): Promise<void> {
   const question = atlasParametersOf(summary);
   for (const { file, servers, title } of POSTERS) {
     const graphs = summary.graphs.filter((graph) => graph.servers === servers).map(({ name }) => name);
-    if (graphs.length > 0) await saveText(join(out, file), posterOf(question, summary.cells, title, graphs));
+    if (graphs.length > 0) await saveFile(join(out, file), posterOf(question, summary.cells, title, graphs), 'picture');
   }
 }

@@ -5,7 +5,7 @@ import { ENGINE_VERSION } from '#cluster/setup/run.ts';
 import { matchProtocol } from '#protocols/kits.ts';
 import { asOption, choice, count, folder, list, text, UsageError } from '#session/terminal/options/values.ts';
 import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';
-import { threadsOf } from '#session/terminal/options/shared.ts';
+import { overwrite, threadsOf } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '#session/terminal/jobs/options.ts';
 
@@ -27,13 +27,14 @@ export const atlasCommand = declareCommand(
       graphs: option(list(text('NAME')), 'only these graphs of the poster: 1 to 90, d1 to d36'),
       seeds: option(count(1, 10_000), 'runs of each graph and variant', 10),
       out: option(folder, 'save the poster and a run per cell in DIR; an unfinished atlas there is continued'),
+      overwrite,
       ...batchOptions,
       json: flag('print the result as one line of JSON'),
     },
     examples: ['synod atlas --graphs 32,d4 --seeds 2', 'synod atlas --out poster'],
   },
   ({ merge, seed, seeds, shard, resume, out, json, ...given }, files, isGiven) => {
-    const common = { out, json, threads: threadsOf(given.threads) };
+    const common = { out, json, overwrite: given.overwrite, threads: threadsOf(given.threads) };
     checkMerge('atlas', merge, files);
     if (merge) {
       const other = (['protocols', 'graphs', 'seeds', 'seed', 'shard', 'resume', 'threads'] as const).find(isGiven);

@@ -117,7 +117,8 @@ async function once(
   if (played.length < comparison.starts.length) return EXIT_INTERRUPTED;
   const runs = played.map((run, index) => ({ ...run, file: paths[index] ?? null }));
   const about = subjectText(comparison, until);
-  if (svg !== null) await saveOutput(svg, tableSvg(sorted(runs, sort), about, singleRunNotes(comparison.starts, runs)));
+  if (svg !== null)
+    await saveOutput(svg, tableSvg(sorted(runs, sort), about, singleRunNotes(comparison.starts, runs)), 'picture');
   const print = reportWriterFor(svg);
   if (format === 'csv') printWarnings(runRealityNotes(comparison.starts, runs));
   if (format === 'json') print(runsJson(comparison, until, runs, sort));

@@ -3,7 +3,7 @@ import { columnNamed, measureAlias, savedColumns } from '#features/experiments/c
 import { SEEDS_MAX } from '#scenario/sweep.ts';
 import { choice, count, duration, folder, path, UsageError } from '#session/terminal/options/values.ts';
 import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';
-import { seedValue, strict, threadsOf, comparedOptions } from '#session/terminal/options/shared.ts';
+import { overwrite, seedValue, strict, threadsOf, comparedOptions } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { checkOperands, checkShard, jobOptions } from '#session/terminal/jobs/options.ts';
 
@@ -32,6 +32,7 @@ export const compareCommand = declareCommand(
       csv: flag('print the table as CSV, with times in µs'),
       json: flag('print one line per run or seed, then the summary'),
       svg: option(path, 'save a picture of the table; - is standard output'),
+      overwrite,
       out: option(folder, 'save each run in DIR; not with --seeds'),
       strict: { ...strict, help: `${strict.help}; not with --seeds` },
       ...jobOptions,

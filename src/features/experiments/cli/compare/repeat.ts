@@ -62,7 +62,7 @@ async function conclude(
   const titles = titlesOf(job);
   const summary = summariseRepeats(job.starts, results);
   const about = `${job.title}: ${results.length} seeds from ${results[0]?.seed ?? job.seed}`;
-  if (svg !== null) await saveOutput(svg, mediansSvg(titles, summary, about));
+  if (svg !== null) await saveOutput(svg, mediansSvg(titles, summary, about), 'picture');
   const print = reportWriterFor(svg);
   if (format === 'csv') printWarnings(titles.flatMap((title, i) => realityNotes(title, summary.reality[i])));
   if (format === 'text') print(spreadsText(about, titles, results.length, summary, sort));

@@ -15,7 +15,14 @@ import {
   type ValueParser,
 } from '#session/terminal/options/values.ts';
 import { flag, option, type RequestOf } from '#session/terminal/options/declare.ts';
-import { protocolValue, seedValue, threadsOf, comparedOptions, systemValue } from '#session/terminal/options/shared.ts';
+import {
+  overwrite,
+  protocolValue,
+  seedValue,
+  threadsOf,
+  comparedOptions,
+  systemValue,
+} from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { checkOperands, jobOptions } from '#session/terminal/jobs/options.ts';
 
@@ -60,6 +67,7 @@ export const sweepCommand = declareCommand(
       csv: flag('print a row per point and measure, with times in µs'),
       json: flag('print one line per point, then the summary'),
       svg: option(path, 'save the chart; - is standard output'),
+      overwrite,
       out: option(
         folder,
         'save the typical and the worst run of each point in DIR; an unfinished sweep there is resumed',

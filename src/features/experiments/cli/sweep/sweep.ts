@@ -2,7 +2,7 @@ import { columnNamed } from '#features/experiments/compare/columns.ts';
 import type { RecordedSeedRun, RecordPiece } from '#features/experiments/compare/run/repeat.ts';
 import { fileName } from '#util/system/file-name.ts';
 import { ListPlan } from '#util/list-plan.ts';
-import { checkTarget } from '#util/system/write-file.ts';
+import { checkOutput } from '#session/terminal/files/save-file.ts';
 import { defaultChart } from '#features/experiments/sweep/chart/option.ts';
 import { sweepCsv, measuresWith } from '#features/experiments/sweep/csv.ts';
 import { sweepIn, type FileSweep } from '#features/experiments/sweep/read.ts';
@@ -42,7 +42,7 @@ interface SweepOutcome {
 
 export async function sweep(options: SweepOptions): Promise<number> {
   const { format, shard, svg, out } = options;
-  if (svg !== null && svg !== STDIO) await checkTarget(svg);
+  if (svg !== null && svg !== STDIO) await checkOutput(svg);
   const { job, engine, results, rows, complete, signal } = await (options.merge ? merge(options) : play(options));
   const reports = (job.measure === null ? DEFAULT_MEASURES : [job.measure]).map((id) =>
     results.report(columnNamed(id)!, columnNamed(job.beside ?? '')),
@@ -62,7 +62,7 @@ export async function sweep(options: SweepOptions): Promise<number> {
     for (const warning of main.warnings) process.stderr.write(`synod: warning: ${printable(warning)}\n`);
   if (svg !== null) {
     const { sweepSvg } = await import('#features/experiments/sweep/chart/svg.ts');
-    await saveOutput(svg, sweepSvg(main, job.chart ?? defaultChart(job)));
+    await saveOutput(svg, sweepSvg(main, job.chart ?? defaultChart(job)), 'picture');
   }
   const done =
     complete && (out === null || shard !== null || (await saveRuns(job, main, out, options.threads, signal)));

@@ -8,7 +8,7 @@ import { unjudged, withWarnings, type Grade } from '#features/teaching/challenge
 import { parseScenario } from '#scenario/parse.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
 import { finishInTurns } from '#util/system/turn.ts';
-import { checkTarget } from '#util/system/write-file.ts';
+import { checkOutput } from '#session/terminal/files/save-file.ts';
 import { Refusal } from '#util/refusal.ts';
 import { STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
@@ -23,7 +23,7 @@ import { write } from '#session/terminal/output.ts';
 import { decide, type Findings } from '#scenario/judge/verdict.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 import { guardOutputs } from '#session/terminal/files/output-guard.ts';
-import { fileIdentity } from '#session/terminal/files/output-guard.ts';
+import { fileIdentity } from '#session/terminal/files/file-identity.ts';
 import { startOf } from '#session/files/run-file.ts';
 import { isNamedAsSubmission, listPath, type Listed } from './listing.ts';
 import { SubmissionReader, type Submission } from './submissions.ts';
@@ -64,7 +64,7 @@ export async function grade(options: GradeOptions): Promise<number> {
   const runs = listed.map(({ file }) => file);
   if (out !== null && out !== STDIO) {
     guardOutputs({ ...options, files: runs }, [], { isSilent: true });
-    await checkTarget(out);
+    await checkOutput(out);
   }
   const signal = interruptSignal();
   const rows: GradedFile[] = [];
@@ -88,13 +88,14 @@ export async function grade(options: GradeOptions): Promise<number> {
   // A table that is incomplete or holds no grade is printed, so that it does not replace grades that were saved earlier.
   const keepsEarlier = signal.aborted || (!hasSubmission && out !== null && existsSync(out));
   await printOrSave(
-    keepsEarlier ? null : out,
+    { ...options, out: keepsEarlier ? null : out },
     reports[format]({
       title,
       par: header.challenge.par,
       proof: identify(header).proof,
       rows,
     }),
+    'grades',
   );
   const inFile = (file: string, text: string): string => printableLine(`${file}: ${text}`);
   const doubts = rows.flatMap(({ file, warnings: own = [] }) => own.map((warning) => inFile(file, warning)));

@@ -1,7 +1,7 @@
 import { challenges } from '#protocols/challenges.ts';
 import { path, STDIO, UsageError } from '#session/terminal/options/values.ts';
 import { flag, requirement, type RequestOf } from '#session/terminal/options/declare.ts';
-import { outFile, strict } from '#session/terminal/options/shared.ts';
+import { outFile, overwrite, strict } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 
 export const gradeCommand = declareCommand(
@@ -20,6 +20,7 @@ export const gradeCommand = declareCommand(
       csv: flag('print the table as CSV'),
       json: flag('print one line of JSON per file'),
       out: outFile,
+      overwrite,
       ...requirement('requireComplete', 'submissions that could not be opened or replayed to a verdict'),
       ...requirement('requireEvidence', 'attempts whose goal had nothing to judge; they stay unsolved'),
       strict,

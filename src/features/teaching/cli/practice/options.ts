@@ -4,7 +4,7 @@ import { QUESTIONS_DEFAULT, QUESTIONS_MAX } from '#features/teaching/practice/se
 import { sheetParts } from '#features/teaching/practice/sheet.ts';
 import { choice, count, path, UsageError } from '#session/terminal/options/values.ts';
 import { option, type RequestOf } from '#session/terminal/options/declare.ts';
-import { seedValue } from '#session/terminal/options/shared.ts';
+import { overwrite, seedValue } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 
 const names = Object.keys(practiceKits);
@@ -30,6 +30,7 @@ export const practiceCommand = declareCommand(
       ),
       part: option(choice(sheetParts), 'write only this part of a sheet'),
       out: option(path, 'write a lesson to NAME.yaml or a sheet to NAME.html; by default the lesson is printed'),
+      overwrite,
     },
     examples: [
       `synod practice ${names.at(-1)} --seed 7 --questions 10 --out set.yaml`,

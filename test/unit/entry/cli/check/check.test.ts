@@ -30,6 +30,7 @@ const usual = {
   states: null,
   json: false,
   svg: null,
+  overwrite: false,
   requireComplete: true,
   strict: false,
 } as const;
@@ -122,6 +123,7 @@ describe('synod check', () => {
       states: 100_000_000,
       json: true,
       svg: null,
+      overwrite: false,
     });
     expect(() => readArguments(['check'])).toThrow('missing required argument');
     expect(() => readArguments(['check', 'a', 'b'])).toThrow(UsageError);

@@ -47,6 +47,7 @@ describe('synod export', () => {
       stretch: { from: 0, until: Infinity },
       untilEvent: null,
       out: null,
+      overwrite: false,
       step: null,
     };
     expect(readArguments(['export', 'a.synod', '--format', 'csv'])).toEqual(usual);
