@@ -9,6 +9,7 @@ import type { LinearizabilityVerdict } from '#cluster/checks/linearizability/che
 import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
+import { brokenText } from '#cluster/checks/linearizability/sentences.ts';
 import { layOut, type HistoryPicture } from '#view/history/layout.ts';
 import type { IpcResult } from '#session/contract/contract.ts';
 import { useBridge } from '../run/bridge.ts';
@@ -157,8 +158,8 @@ export const useLinearizability = defineStore('linearizability', () => {
   }
 
   function applyResult(told: Linearization, whole: boolean): void {
-    const { seq, checked, verdict, answered, full } = told;
-    judged.value = { seq, checked, verdict, answered, full, isProgram: run.program !== null };
+    const { seq, checked, verdict, answered, guarantee } = told;
+    judged.value = { seq, checked, verdict, answered, guarantee, isProgram: run.program !== null };
     if (whole) {
       for (const { index, call } of told.calls) calls[index] = call;
       faults = told.faults;
@@ -199,7 +200,7 @@ export const useLinearizability = defineStore('linearizability', () => {
       tone: 'problem',
       aboutRun: true,
       topic: ALARM_TOPIC,
-      title: 'The client history is not linearizable',
+      title: `The client history is ${brokenText(judged.value?.guarantee)}`,
       detail:
         timeline.incident?.kind === 'wrong-reply'
           ? `${timeline.incident.headline}.`

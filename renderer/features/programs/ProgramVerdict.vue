@@ -33,7 +33,7 @@ const text = computed(() => {
   if (judged.checked === 0) return verdictHeadline(judged);
   const { answered, invoked } = judged.answered;
   const word = words[historyStateOf(judged)];
-  return `${word} · ${countText(answered)} of ${judged.full ? 'the first ' : ''}${countText(invoked)} answered`;
+  return `${word} · ${countText(answered)} of ${countText(invoked)} answered`;
 });
 </script>
 

@@ -27,7 +27,6 @@ const judged = computed(() =>
         checked: file.history.calls.length,
         verdict: file.verdict,
         answered: file.answered,
-        full: false,
         isProgram: false,
         gaps: file.gaps,
       },

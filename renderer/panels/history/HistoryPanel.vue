@@ -17,7 +17,8 @@ const timeline = useTimeline();
 const linearizability = useLinearizability();
 
 function judgedHistory() {
-  return historyBefore({ model: 'database', calls: linearizability.calls() }, linearizability.judged?.seq ?? 0);
+  const { seq = 0, guarantee } = linearizability.judged ?? {};
+  return historyBefore({ model: 'database', calls: linearizability.calls(), ...(guarantee && { guarantee }) }, seq);
 }
 
 onMounted(() => (linearizability.shown = true));

@@ -3,11 +3,11 @@ import type { PartialOrder, LinearizabilityVerdict } from '#cluster/checks/linea
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import type { Bar } from '#view/history/layout.ts';
 import { tookNoEffect } from '#cluster/checks/linearizability/model.ts';
-import { countOf, misfitText, TOOK_EFFECT } from '#cluster/checks/linearizability/sentences.ts';
+import { brokenText, countOf, keptText, misfitText, TOOK_EFFECT } from '#cluster/checks/linearizability/sentences.ts';
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
 import { historyFindings } from '#scenario/judge/history-findings.ts';
 import { decide, type Conclusion } from '#scenario/judge/verdict.ts';
-import { latencyText, momentText } from '#util/format.ts';
+import { capital, latencyText, momentText } from '#util/format.ts';
 import { countText } from '#view/model/moment-text.ts';
 import { NO_STEPS, placeText, stepAt } from '#cluster/world/place.ts';
 import type { VerdictAtMoment } from '../../stores/linearizability.ts';
@@ -27,12 +27,6 @@ export function blockedText(calls: readonly Call[], partial: PartialOrder): stri
 }
 
 const LOOKS = { passed: 'linearizable', failed: 'violation', incomplete: 'unknown', interrupted: 'unknown' } as const;
-const TITLES = {
-  passed: 'Linearizable',
-  violation: 'Not linearizable',
-  unanswered: 'Nothing to judge',
-  unknown: 'Inconclusive',
-};
 
 /** Returns the verdict's display state. */
 export function verdictStateOf(judged: VerdictAtMoment | null): LinearizabilityVerdict['type'] | 'none' {
@@ -40,17 +34,24 @@ export function verdictStateOf(judged: VerdictAtMoment | null): LinearizabilityV
 }
 
 function conclusionOf(judged: VerdictAtMoment): Conclusion {
-  return decide(historyFindings(judged), {}, 'the history is linearizable', null);
+  return decide(historyFindings(judged), {}, `the history is ${keptText(judged.guarantee)}`, null);
 }
 
 /** Returns the verdict's title. For a program, it includes the share of answered operations. */
 export function verdictHeadline(judged: VerdictAtMoment): string {
   if (judged.checked === 0) return 'No requests yet';
-  return judged.isProgram ? programVerdictTitle(judged) : TITLES[historyStateOf(judged)];
+  if (judged.isProgram) return programVerdictTitle(judged);
+  const titles = {
+    passed: capital(keptText(judged.guarantee)),
+    violation: capital(brokenText(judged.guarantee)),
+    unanswered: 'Nothing to judge',
+    unknown: 'Inconclusive',
+  };
+  return titles[historyStateOf(judged)];
 }
 
-export function scopeText({ checked, full }: VerdictAtMoment, model: string): string {
-  const many = `${full ? 'the first ' : ''}${countText(checked)} ${checked === 1 ? 'operation' : 'operations'}`;
+export function scopeText({ checked }: VerdictAtMoment, model: string): string {
+  const many = `${countText(checked)} ${checked === 1 ? 'operation' : 'operations'}`;
   return `${many} · ${model} model`;
 }
 
@@ -58,7 +59,8 @@ export function scopeText({ checked, full }: VerdictAtMoment, model: string): st
 export function reasonText(judged: VerdictAtMoment): string {
   const { verdict } = judged;
   const state = historyStateOf(judged);
-  if (state === 'passed') return 'the numbers give an order that explains every reply';
+  if (state === 'passed')
+    return `the numbers give an order that explains every reply${judged.guarantee ? '; reads may be stale' : ''}`;
   if (verdict.type === 'unknown')
     return `the search gave up after ${countText(verdict.states)} states: not all orders were tried`;
   if (judged.isProgram || state === 'violation') return '';

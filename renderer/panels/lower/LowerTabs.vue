@@ -25,12 +25,13 @@ const linearizability = useLinearizability();
 const column = useColumn();
 const checks = useChecks();
 const others = computed(() => ui.views.filter((view) => ui.compact || !PINNED.includes(view)));
+const broken = computed(() => `not ${linearizability.judged?.guarantee?.adjective ?? 'linearizable'}`);
 const isAlarmed = computed(() => linearizability.alarm && !run.withholds);
 const isFull = computed(() => ui.lowerOpen && ui.lowerFull);
 const heightTitle = computed(() => `${isFull.value ? 'Normal' : 'Full'} height`);
 const labelOf = (view: LowerTab): string => labelOfView(view, run.protocol);
 const alert = computed(() =>
-  isAlarmed.value ? 'The history is not linearizable' : ui.compact && checks.violated > 0 && 'A check has failed',
+  isAlarmed.value ? `The history is ${broken.value}` : ui.compact && checks.violated > 0 && 'A check has failed',
 );
 
 const viewTab = (view: LowerTab) => ({ id: view, label: labelOf(view), show: () => ui.showBelow(view) });
@@ -110,7 +111,7 @@ useFindable(() => [
       :class="{ danger: view === 'history' && isAlarmed }"
       @select="ui.showBelow(view)"
     >
-      {{ labelOf(view) }}{{ view === 'history' && isAlarmed ? ': not linearizable' : '' }}
+      {{ labelOf(view) }}{{ view === 'history' && isAlarmed ? `: ${broken}` : '' }}
     </DropdownMenuItem>
     <PanelItems v-if="ui.compact" />
     <DropdownMenuSeparator v-if="others.length > 0" class="menu-line" />

@@ -6,10 +6,12 @@ import { countAnswers } from '../checks/linearizability/answered.ts';
 import { explainHistorySteps } from '../checks/linearizability/blame.ts';
 import type { LinearizabilityVerdict } from '../checks/linearizability/check.ts';
 import { faultsOf, isFaultEvent, type FaultEvent } from '../checks/linearizability/faults.ts';
+import type { GuaranteedRun } from '../checks/linearizability/guarantee.ts';
 import { historyBefore, HistoryRecorder } from '../checks/linearizability/history.ts';
 import type { Linearization } from '../checks/linearizability/linearization.ts';
 import type { RunEvent } from '../events/events.ts';
 import type { RunPlace } from '../setup/run.ts';
+import { PROGRAM } from '#protocols/program/config.ts';
 import { momentText, timeText } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */
@@ -25,16 +27,17 @@ export interface LinearizeQuery {
 }
 
 export class ClientHistoryChecker {
-  readonly #recorder = new HistoryRecorder();
+  readonly #recorder: HistoryRecorder;
   #faults: FaultEvent[] = [];
   /** The known violation. It is reused, because extending a non-linearizable history cannot repair it. */
   #violation: { readonly seq: number; readonly verdict: LinearizabilityVerdict } | null = null;
   readonly #trail: Trail | null;
   #wrongReply: Incident | null = null;
 
-  /** @param isProgram only a user's program gets incidents: built-in protocols have checks that explain more */
-  constructor(isProgram = false) {
-    this.#trail = isProgram ? new Trail((us) => momentText(us, 3)) : null;
+  constructor(run: GuaranteedRun) {
+    this.#recorder = new HistoryRecorder(run);
+    // Only a user's program gets incidents: built-in protocols have checks that explain more.
+    this.#trail = run.protocol === PROGRAM ? new Trail((us) => momentText(us, 3)) : null;
   }
 
   take(event: RunEvent): void {
@@ -67,13 +70,12 @@ export class ClientHistoryChecker {
             undefined,
             timeText,
           );
-    const full = this.#recorder.full;
     const verdict = this.#known(seq) ?? (yield* this.#search(history, seq, states));
     const calls = changed.map(({ index }) => ({ index, call: now.calls[index]! }));
     const answered = countAnswers(history.calls);
     const trail = this.#trail;
     if (trail && verdict.type === 'violation') this.#wrongReply ??= wrongReplyIn(history.calls, verdict.failure, trail);
-    const incident = this.#wrongReply ?? (trail && !full ? noServiceIn(now.calls, trail, head) : null);
+    const incident = this.#wrongReply ?? (trail ? noServiceIn(now.calls, trail, head) : null);
     return {
       run,
       seq,
@@ -84,7 +86,7 @@ export class ClientHistoryChecker {
       at: head.at,
       calls,
       faults,
-      full: full && history.calls.length === now.calls.length,
+      ...(history.guarantee && { guarantee: history.guarantee }),
       ...(incident && { incident }),
     };
   }

@@ -29,7 +29,6 @@ import type { Period } from '../results/period.ts';
 import { ServiceLog } from '../results/service-log.ts';
 import { seriesOf, type ServiceSeries } from '../results/series.ts';
 import { programOf } from '#protocols/program/config.ts';
-import { PROGRAM } from '#protocols/program/config.ts';
 import { eachWithNames, withNames } from '#util/names.ts';
 
 /** The size of the re-executed run's event log, which must hold more than one batch from the router. */
@@ -310,7 +309,7 @@ export class Replayer {
       service: new ServiceLog(world),
       marks: [],
       watch: watchOf(undefined),
-      clients: new ClientHistoryChecker(protocol.name === PROGRAM),
+      clients: new ClientHistoryChecker(run.header),
       overview: new OverviewBuilder(),
       historian: new SlotHistorian(protocol),
       mark: head.scheduler.log.mark(),

@@ -1,4 +1,4 @@
-/** Detects the reply that makes the client history non-linearizable, such as a stale read. No event reports that. */
+/** Detects the reply that breaks the guarantee of the client history, such as a stale read. No event reports that. */
 import { checkHistory } from '../checks/linearizability/check.ts';
 import { HistoryRecorder } from '../checks/linearizability/history.ts';
 import { readEvents, type EventLog, type LogMark } from '../events/event-log.ts';
@@ -13,11 +13,12 @@ const STATES_MAX = 2000;
 
 export class ReplyWatch {
   readonly #log: EventLog;
-  readonly #recorder = new HistoryRecorder();
+  readonly #recorder: HistoryRecorder;
   #mark: LogMark;
   #isOver: boolean;
 
   constructor({ header, journal, protocol, now, log }: Scheduler) {
+    this.#recorder = new HistoryRecorder(header);
     this.#log = log;
     this.#mark = log.mark();
     this.#isOver = log.seq > EVENTS_MAX;

@@ -220,7 +220,7 @@ class FuzzExecution {
     const history = this.recorder?.history() ?? null;
     if (history === null || history.calls.length === 0)
       return this.resultAt(this.end, { violation: null, live, history: 'none' });
-    const verdict = checkHistory(history, { statesMax: STATES_MAX });
+    const verdict = checkHistory(history, { statesMax: STATES_MAX + history.calls.length });
     const violation =
       verdict.type === 'violation' && this.counts(LINEARIZABILITY) ? contradictionIn(history, verdict.failure) : null;
     return this.resultAt(this.end, { violation, live, history: verdict.type === 'unknown' ? 'unknown' : 'judged' });

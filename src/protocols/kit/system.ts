@@ -48,6 +48,19 @@ interface PeerConnections<Config> {
   readonly second?: { readonly messages: readonly string[]; readonly limits: ConnectionLimits };
 }
 
+/**
+ * What a system promises its clients if its default reads are local. Its other operations are linearizable, and each
+ * client sees a prefix of their order that never shrinks and includes its own.
+ */
+export interface WeakerGuarantee {
+  /** The name in the system's documentation, in lower case. */
+  readonly name: string;
+  /** The same as an adjective for a history. */
+  readonly adjective: string;
+  /** A sentence without its full stop. */
+  readonly meaning: string;
+}
+
 /** A real implementation of a protocol, which a run can imitate with `like`. It always talks over TCP. */
 export interface RealSystem<Config = unknown> {
   readonly name: string;
@@ -58,6 +71,8 @@ export interface RealSystem<Config = unknown> {
   readonly beyondTimers: string;
   /** Returns the system's options, and the settings that it derives from the user's (not yet validated) overrides. */
   settings(overrides: { readonly [field: string]: unknown }): { readonly [field: string]: unknown };
+  /** @default linearizability */
+  readonly guarantee?: WeakerGuarantee;
   readonly peers: PeerConnections<Config>;
   /** Returns when a client's stalled connection closes, µs; in engine 6, any connection. Runs replay with it. */
   reconnectAfter(config: Config): number;

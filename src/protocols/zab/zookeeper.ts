@@ -13,6 +13,12 @@ export const zookeeper: RealSystem<ZabConfig> = {
   meaning: 'ZAB over TCP, with the sample configuration of ZooKeeper.',
   timers: 'zookeeper',
   beyondTimers: 'talks over TCP, where loss is delay and a silent cut closes no connection',
+  // ZooKeeper Programmer's Guide, *Consistency Guarantees*; Hunt et al., *ZooKeeper*, section 2.3.
+  guarantee: {
+    name: 'ordered sequential consistency',
+    adjective: 'sequentially consistent',
+    meaning: 'Writes are linearizable. A read may be stale, but never older than what its client has written or read',
+  },
   peers: {
     // The quorum port: a follower connects after each election, and both ends read with a timeout (`Learner`).
     openedBy: 'follower-info',

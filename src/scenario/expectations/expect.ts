@@ -2,7 +2,6 @@ import { whyUnchecked } from '#protocols/program/availability.ts';
 import { whyNotChecked } from '#protocols/program/checks/unchecked.ts';
 import { isProgram, DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
-import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { createRecheck, violationKey, type Recheck, type RecheckState } from '#cluster/checks/recheck.ts';
 import { Observer } from '#cluster/script/conditions.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
@@ -20,7 +19,7 @@ import {
   type ExpectationSubject,
 } from './expectations.ts';
 import { Evidence, type EvidenceState } from '../judge/evidence.ts';
-import { HistoryJudge } from '../judge/history-verdict.ts';
+import { HistoryJudge, type HistoryVerdict } from '../judge/history-verdict.ts';
 import { plural } from '#util/plural.ts';
 import { timeText } from '#util/format.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
@@ -177,9 +176,7 @@ export class ExpectationJudge {
         lastStep: 0,
       }));
     const needsHistory = list.some(coversHistory);
-    this.history = needsHistory
-      ? (from?.history?.fork() ?? new HistoryJudge(CALLS_MAX, protocol.name === PROGRAM))
-      : null;
+    this.history = needsHistory ? (from?.history?.fork() ?? new HistoryJudge(run, protocol.name === PROGRAM)) : null;
     this.recheck = list.some(namesCheck) ? createRecheck(run, protocol, from?.recheck) : null;
     this.violated = new Set(from?.violated);
     for (const one of this.cases) {
@@ -453,7 +450,7 @@ export class ExpectationJudge {
     const { subject, after, within } = one.expectation;
     if (after !== null || within !== null)
       return this.decide(one, 'not-evaluated', `${LINEARIZABILITY} is judged when the run is over`);
-    const { verdict, operations, why } = this.history!.verdict();
+    const { verdict, operations, why } = this.historyVerdictFor(one);
     one.toldHistory = verdict;
     if (verdict === 'unknown' || operations.invoked === 0) return this.decide(one, 'not-evaluated', why);
     const { min, max } = boundsOf(subject);
@@ -470,13 +467,18 @@ export class ExpectationJudge {
    */
   checkReplies(): void {
     const waiting = this.open.filter(({ expectation }) => this.hasClients && coversHistory(expectation));
-    if (waiting.length === 0 || this.history!.verdict().verdict !== 'violation') return;
     for (const one of waiting) {
+      if (this.historyVerdictFor(one).verdict !== 'violation') continue;
       const { min, max } = boundsOf(one.expectation.subject);
       if (isAboutLinearizability(one.expectation)) this.judgeHistory(one);
       else if (one.occurred + 1 >= (max === null ? min : max + 1)) this.countWrongReplies(one);
     }
     this.dropDecided();
+  }
+
+  /** An expectation that names linearizability judges that, even if the run promises less. */
+  private historyVerdictFor({ expectation }: ExpectationCase): HistoryVerdict {
+    return isAboutLinearizability(expectation) ? this.history!.linearizability() : this.history!.verdict();
   }
 
   private decide(one: ExpectationCase, state: 'met' | 'broken' | 'not-evaluated', why: string): void {

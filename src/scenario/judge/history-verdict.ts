@@ -6,22 +6,40 @@ import {
   type AnswerCounts,
   type HistoryEvidence,
 } from '#cluster/checks/linearizability/answered.ts';
-import { checkHistory, type LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
-import { CALLS_MAX, historyBefore, HistoryRecorder, type Call } from '#cluster/checks/linearizability/history.ts';
+import { explainHistorySteps } from '#cluster/checks/linearizability/blame.ts';
+import {
+  judgeHistory,
+  STATES_DEFAULT,
+  toEnd,
+  type LinearizabilityFailure,
+  type LinearizabilityVerdict,
+} from '#cluster/checks/linearizability/check.ts';
+import type { GuaranteedRun } from '#cluster/checks/linearizability/guarantee.ts';
+import {
+  historyBefore,
+  HistoryRecorder,
+  withoutGuarantee,
+  type ClientHistory,
+} from '#cluster/checks/linearizability/history.ts';
+import { brokenHeading, brokenText, keptText } from '#cluster/checks/linearizability/sentences.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { plural } from '#util/plural.ts';
 
 export { NOTHING_ANSWERED };
 
-/** Unless they are asked about, longer histories are left to `synod check`, so that a long run still ends at once. */
-export const SUMMARY_CALLS_MAX = 10_000;
-
 /** The limit of the search in a program's history, plus one state per operation. No log suggests its order. */
 const PROGRAM_STATES_MAX = 1_000_000;
 
+const DEFAULT_GUARANTEE = 'linearizability';
+
 export interface HistoryVerdict {
-  /** `none`: no operation was answered. `unknown`: a limit was reached. */
+  /**
+   * `linearizable`: the history keeps `guarantee`. `violation`: it breaks it. `none`: no operation was answered. `unknown`:
+   * the search reached its limit.
+   */
   readonly verdict: LinearizabilityVerdict['type'] | 'none';
+  /** What was checked: `linearizability`, or the name of what the imitated system promises. */
+  readonly guarantee: string;
   readonly operations: AnswerCounts;
   /** The reason for an expectation's state. */
   readonly why: string;
@@ -29,76 +47,96 @@ export interface HistoryVerdict {
   readonly text: string;
 }
 
-interface CheckedCalls extends HistoryEvidence {
-  readonly calls: readonly Call[];
-  readonly verdict: LinearizabilityVerdict;
-}
+type CheckedCalls = HistoryEvidence & Pick<ClientHistory, 'calls'>;
 
 export class HistoryJudge {
-  readonly #callsMax: number;
   readonly #isProgram: boolean;
-  #recorder = new HistoryRecorder();
-  #calls = 0;
+  #recorder: HistoryRecorder;
   #evidence: CheckedCalls | null = null;
+  #strictEvidence: CheckedCalls | null = null;
 
-  constructor(callsMax = SUMMARY_CALLS_MAX, isProgram = false) {
+  /** @param run decides the guarantee. Without it, that is linearizability */
+  constructor(run?: GuaranteedRun, isProgram = false) {
     this.#isProgram = isProgram;
-    this.#callsMax = callsMax;
+    this.#recorder = new HistoryRecorder(run);
   }
 
   fork(): HistoryJudge {
-    const copy = new HistoryJudge(this.#callsMax, this.#isProgram);
+    const copy = new HistoryJudge(undefined, this.#isProgram);
     copy.#recorder = this.#recorder.fork();
-    copy.#calls = this.#calls;
     return copy;
   }
 
   take(event: RunEvent): void {
-    if (event.type === 'invoke') this.#calls++;
-    if (event.type === 'invoke' || event.type === 'return') this.#evidence = null;
-    if (this.#calls <= this.#callsMax) this.#recorder.take(event);
+    if (event.type === 'invoke' || event.type === 'return') this.#evidence = this.#strictEvidence = null;
+    this.#recorder.take(event);
   }
 
   evidence(): CheckedCalls {
-    if (this.#evidence !== null) return this.#evidence;
-    const history = this.#recorder.history();
-    const { calls } = history;
-    const isProgram = this.#isProgram;
-    const verdict = checkHistory(history, isProgram ? { statesMax: PROGRAM_STATES_MAX + calls.length } : {});
-    const full = this.#calls > this.#callsMax;
-    return (this.#evidence = { calls, verdict, answered: countAnswers(calls), full, isProgram });
+    return (this.#evidence ??= this.#check(this.#recorder.history()));
   }
 
-  /** Whether the replies before this event already contradict each other. */
+  /** Finds the first wrong reply, which takes further searches. Null unless the verdict is a violation. */
+  failure(): LinearizabilityFailure | null {
+    if (this.evidence().verdict.type !== 'violation') return null;
+    // The search that found the violation has ended before, so it needs no limit.
+    const verdict = toEnd(explainHistorySteps(this.#recorder.history(), { statesMax: Infinity }));
+    return verdict.type === 'violation' ? verdict.failure : null;
+  }
+
+  /** Whether the replies before this event already break the guarantee. */
   isViolatedBefore(seq: number): boolean {
     if (this.verdict().verdict !== 'violation') return false;
-    return checkHistory(historyBefore(this.#recorder.history(), seq)).type === 'violation';
+    return this.#check(historyBefore(this.#recorder.history(), seq)).verdict.type === 'violation';
   }
 
+  /** Judges the whole history against what the run promises. */
   verdict(): HistoryVerdict {
-    const evidence = this.evidence();
-    const operations = evidence.answered;
-    switch (historyStateOf(evidence)) {
-      case 'violation': {
-        const text = 'NOT LINEARIZABLE: no order explains every answer. synod check on the saved run shows why';
-        return { verdict: 'violation', operations, why: 'what clients saw is not linearizable', text };
-      }
-      case 'unknown': {
-        const cause = evidence.full
-          ? `there are more than ${this.#callsMax.toLocaleString('en')} operations`
-          : 'the search for an order reached its limit';
-        const why = `${cause}. ${this.#calls > CALLS_MAX ? 'Make the run shorter' : 'Use synod check on the saved run'}`;
-        return { verdict: 'unknown', operations, why, text: `linearizability was not checked: ${why}` };
-      }
-      case 'unanswered': {
-        const lack = this.#isProgram ? 'no operation succeeded' : NOTHING_ANSWERED;
-        const why = operations.invoked === 0 ? 'no client asked for anything' : lack;
-        return { verdict: 'none', operations, why, text: `linearizability was not checked: ${lack}` };
-      }
-      case 'passed': {
-        const text = `linearizable (${plural(operations.answered, 'answered operation')})`;
-        return { verdict: 'linearizable', operations, why: 'what clients saw is linearizable', text };
-      }
+    return verdictOn(this.evidence());
+  }
+
+  /** Judges it against linearizability, even if the run promises less. */
+  linearizability(): HistoryVerdict {
+    if (this.evidence().guarantee === undefined) return this.verdict();
+    return verdictOn((this.#strictEvidence ??= this.#check(withoutGuarantee(this.#recorder.history()))));
+  }
+
+  #check(history: ClientHistory): CheckedCalls {
+    const { calls, guarantee } = history;
+    const isProgram = this.#isProgram;
+    const type = judgeHistory(history, isProgram ? PROGRAM_STATES_MAX : STATES_DEFAULT);
+    return { calls, verdict: { type }, answered: countAnswers(calls), isProgram, guarantee };
+  }
+}
+
+/** The fields of a JSON summary. A history that keeps a weaker guarantee need not be linearizable, and is not called so. */
+export function historyFields({ verdict, guarantee }: HistoryVerdict) {
+  if (guarantee === DEFAULT_GUARANTEE) return { linearizability: verdict };
+  return { linearizability: verdict === 'linearizable' ? ('consistent' as const) : verdict, guarantee };
+}
+
+function verdictOn(evidence: CheckedCalls): HistoryVerdict {
+  const { answered: operations, isProgram } = evidence;
+  const guarantee = evidence.guarantee?.name ?? DEFAULT_GUARANTEE;
+  switch (historyStateOf(evidence)) {
+    case 'violation': {
+      const broken = brokenText(evidence.guarantee);
+      const text = `${brokenHeading(evidence.guarantee)}: no order explains every answer. synod check on the saved run shows why`;
+      return { verdict: 'violation', guarantee, operations, why: `what clients saw is ${broken}`, text };
+    }
+    case 'unknown': {
+      const why = 'the search for an order reached its limit. Use synod check on the saved run';
+      return { verdict: 'unknown', guarantee, operations, why, text: `${guarantee} was not checked: ${why}` };
+    }
+    case 'unanswered': {
+      const lack = isProgram ? 'no operation succeeded' : NOTHING_ANSWERED;
+      const why = operations.invoked === 0 ? 'no client asked for anything' : lack;
+      return { verdict: 'none', guarantee, operations, why, text: `${guarantee} was not checked: ${lack}` };
+    }
+    case 'passed': {
+      const kept = keptText(evidence.guarantee);
+      const text = `${kept} (${plural(operations.answered, 'answered operation')})`;
+      return { verdict: 'linearizable', guarantee, operations, why: `what clients saw is ${kept}`, text };
     }
   }
 }

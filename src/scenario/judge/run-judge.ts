@@ -3,18 +3,17 @@
  * and what it left untested.
  */
 import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
-import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ExpectationJudge, type Expected } from '../expectations/expect.ts';
-import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations/expectations.ts';
+import { expectsViolation, type Expectation } from '../expectations/expectations.ts';
 import { brokenIn, gapsIn, warningsOf } from './expectation-findings.ts';
 import type { Failure, Gap } from './verdict.ts';
 import { ExpectedDamage } from './expected-damage.ts';
-import { HistoryJudge, SUMMARY_CALLS_MAX, type HistoryVerdict } from './history-verdict.ts';
+import { HistoryJudge, type HistoryVerdict } from './history-verdict.ts';
 
 export const NOT_LINEARIZABLE = `What clients saw is not linearizable. If that is intended, expect "${LINEARIZABILITY} violated"`;
 
@@ -40,13 +39,7 @@ export class RunJudge {
   readonly #list: readonly Expectation[];
   readonly #expectedDamage: ExpectedDamage;
 
-  /** @param callsMax the longest history that is checked unasked */
-  constructor(
-    header: RunHeader,
-    expected: Expected | null,
-    callsMax = SUMMARY_CALLS_MAX,
-    moment?: (us: number) => string,
-  ) {
+  constructor(header: RunHeader, expected: Expected | null, moment?: (us: number) => string) {
     const list = (this.#list = expected?.list ?? []);
     this.#expectedDamage = new ExpectedDamage(list);
     this.expectations = new ExpectationJudge(
@@ -58,7 +51,7 @@ export class RunJudge {
     this.expectsViolation = list.some(({ subject }) => expectsViolation(subject));
     const isProgram = (this.#isProgram = programOf(header) !== null);
     this.#hasClients = header.clients > 0;
-    this.history = new HistoryJudge(isProgram || list.some(isAboutLinearizability) ? CALLS_MAX : callsMax, isProgram);
+    this.history = new HistoryJudge(header, isProgram);
   }
 
   /** Every event of the run must be passed, in order. */

@@ -30,7 +30,7 @@ export function historySvg(
   const { from, to, drawn } = drawnRange(picture, partial?.blocked ?? null, leading);
   const view = viewOf(picture, from, to);
   const texts = [
-    verdictText(verdict),
+    verdictText(verdict, history.guarantee),
     ...(partial === null ? [] : [failureText(history.calls, partial)]),
     // A bar may be too short for its label, or lie before the part that is drawn.
     ...leading.map((index) => `It clashes with ${callText(history.calls[index]!)}`),

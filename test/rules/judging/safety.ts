@@ -107,7 +107,7 @@ export const safety: RuleTable = {
     {
       rule: 'an undecided history is no pass',
       edit: ["verdict.type === 'unknown' ?", 'false ?'],
-      test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided or cut history is no pass'],
+      test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided history is no pass'],
     },
   ],
   'src/protocols/program/checks/invariants.ts': [
@@ -177,9 +177,9 @@ export const safety: RuleTable = {
       ],
     },
     {
-      rule: 'a summary does not pass a cut history',
-      edit: ['full = this.#calls > this.#callsMax', 'full = false'],
-      test: ['unit/scenario/history-verdict.test.ts', 'the summary gives no verdict on a history that it has cut'],
+      rule: 'a summary judges the last operation of a history',
+      edit: ['this.#recorder.take(event);', 'if (event.seq < 200_000) this.#recorder.take(event);'],
+      test: ['unit/scenario/history-verdict.test.ts', 'the summary judges the last operation of a long history'],
     },
   ],
 };

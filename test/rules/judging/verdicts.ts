@@ -236,11 +236,6 @@ export const verdicts: RuleTable = {
   ],
   'src/session/terminal/program/outcome.ts': [
     {
-      rule: 'a cut history is no pass',
-      edit: ['programVerdict(evidence)', 'programVerdict({ ...evidence, full: false })'],
-      test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided or cut history is no pass'],
-    },
-    {
       rule: '--require-service fails a run that stops serving',
       edit: [
         '{ ...outcome, ...lackOfService(this.#history.evidence().calls, this.#trail, this.#end) }',

@@ -33,8 +33,14 @@ function someOrder(order: readonly Call[], rest: readonly Call[]): boolean {
   if (rest.length === 0) return explains(order);
   return rest.some((call) => {
     const others = rest.filter((other) => other !== call);
-    return !others.some(({ returned }) => returned < call.invoked) && someOrder([...order, call], others);
+    return !others.some((other) => mustPrecede(other, call)) && someOrder([...order, call], others);
   });
+}
+
+/** A local read follows only the operations of its own client, since that client's last restart. */
+function mustPrecede(earlier: Call, later: Call): boolean {
+  const incarnation = ({ client, session }: Call): string => `${client}/${Math.trunc(session / 1000)}`;
+  return earlier.returned < later.invoked && (!later.isLocal || incarnation(earlier) === incarnation(later));
 }
 
 function explains(order: readonly Call[]): boolean {

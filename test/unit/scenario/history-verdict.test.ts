@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunEvent } from '#cluster/events/events.ts';
-import { HistoryJudge, SUMMARY_CALLS_MAX } from '#scenario/judge/history-verdict.ts';
+import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
+import { SLOW } from '../../support/tiers.ts';
 
 /** Judges reads of a key that nobody wrote. A read without a value is never answered. */
 function verdictOn(values: readonly (string | null | undefined)[]): string {
@@ -18,6 +19,7 @@ it('the summary calls a history linearizable only if it has an answer, and no wr
   expect([[null], [undefined], ['1']].map(verdictOn)).toEqual(['linearizable', 'none', 'violation']);
 });
 
-it('the summary gives no verdict on a history that it has cut', () => {
-  expect(verdictOn([null, ...Array.from({ length: SUMMARY_CALLS_MAX }, () => undefined)])).toBe('unknown');
+it('the summary judges the last operation of a long history', SLOW, () => {
+  const reads = Array.from({ length: 120_000 }, () => null);
+  expect([verdictOn(reads), verdictOn([...reads, '1'])]).toEqual(['linearizable', 'violation']);
 });

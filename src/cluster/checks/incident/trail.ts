@@ -2,11 +2,8 @@
 import type { RunEvent } from '#cluster/events/events.ts';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { faultsOf, isFaultEvent, type FaultEvent, type FaultSpan } from '../linearizability/faults.ts';
-import { CALLS_MAX } from '../linearizability/history.ts';
 import { secondsText, type IncidentStep } from './incident.ts';
 
-/** Limits the memory of an endless run, whose history is cut off as well. */
-const KEPT_MAX = 2 * CALLS_MAX;
 const STEPS_MAX = 5;
 
 type MomentText = (us: number) => string;
@@ -26,7 +23,6 @@ export class Trail {
   }
 
   take(event: RunEvent): void {
-    if (this.#senders.size + this.#changes.length >= KEPT_MAX) return;
     if (event.type === 'send' && isClient(event.to)) this.#senders.set(event.packet, event.node);
     else if (event.type === 'duplicate' && this.#senders.has(event.of))
       this.#senders.set(event.packet, this.#senders.get(event.of)!);

@@ -4,6 +4,7 @@
  */
 import { plural } from '#util/plural.ts';
 import type { LinearizabilityVerdict } from './check.ts';
+import type { SystemGuarantee } from './guarantee.ts';
 import type { Call } from './history.ts';
 import { failedToSwap, tookNoEffect } from './model.ts';
 
@@ -27,8 +28,8 @@ export const NOTHING_ANSWERED = 'no operation was answered';
 export interface HistoryEvidence {
   readonly verdict: Pick<LinearizabilityVerdict, 'type'>;
   readonly answered: AnswerCounts;
-  /** Whether later operations were left out of the check. */
-  readonly full: boolean;
+  /** What `verdict` is about. @default linearizability */
+  readonly guarantee?: SystemGuarantee | undefined;
   /** A user's program must also write or find a value, or else it could answer "no such key" to everything. */
   readonly isProgram: boolean;
   /** What a file leaves open about its operations, as clauses. */
@@ -58,10 +59,8 @@ export function countAnswers(calls: readonly Call[]): AnswerCounts {
   };
 }
 
-export function historyStateOf({ verdict, answered, full, isProgram, gaps = [] }: HistoryEvidence): HistoryState {
-  // No later operation can repair a violation, so it also counts in a history that was cut.
+export function historyStateOf({ verdict, answered, isProgram, gaps = [] }: HistoryEvidence): HistoryState {
   if (verdict.type === 'violation') return 'violation';
-  if (full) return 'unknown';
   if ((isProgram ? answered.succeeded : answered.answered) === 0) return 'unanswered';
   return verdict.type === 'unknown' || gaps.length > 0 ? 'unknown' : 'passed';
 }
@@ -77,9 +76,7 @@ export function programVerdictTitle(evidence: HistoryEvidence): string {
   const percent = share === 0 || share === 1 ? share * 100 : Math.min(99, Math.max(1, Math.round(share * 100)));
   const count = `${answered} of ${plural(invoked, 'operation')} answered (${percent} %)`;
   const lack = answered > 0 ? ', but none wrote or found a value' : '';
-  const limit = evidence.full
-    ? 'the later operations are too many to check'
-    : (evidence.gaps?.[0] ?? 'the search for an order reached its limit');
+  const limit = evidence.gaps?.[0] ?? 'the search for an order reached its limit';
   const texts = {
     passed: `Linearizable; ${count}`,
     violation: `Not linearizable; ${count}`,

@@ -5,6 +5,7 @@
 import { clashOf } from './clash.ts';
 import {
   checkHistorySteps,
+  isHopeless,
   modelOf,
   partsOf,
   STATES_DEFAULT,
@@ -13,9 +14,9 @@ import {
   type LinearizabilityVerdict,
 } from './check.ts';
 import type { Call, ClientHistory } from './history.ts';
+import { backdated } from './local-reads.ts';
 import { tookNoEffect } from './model.ts';
 import { splitIntoParts } from './parts.ts';
-import { isContradictory } from './reigns.ts';
 
 /** The verdict is known already, so each further search may take only so many states more than the default. */
 const STATES_PER_CALL = 10;
@@ -124,7 +125,7 @@ function* firstWrongReply(
   const contradicts = (count: number): boolean => {
     const end = calls[replies[count - 1]!]!.returned;
     const begun = suspects.filter((index) => calls[index]!.invoked <= end).map((index) => after(count, index));
-    return isContradictory(begun.filter((call) => !tookNoEffect(call)));
+    return isHopeless(backdated(begun).filter((call) => !tookNoEffect(call)));
   };
   if (!options.hasAppends && !contradicts(guess + 1) && contradicts(bad)) {
     for (let low = guess + 1; bad - low > 1; yield) {

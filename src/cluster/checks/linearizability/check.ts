@@ -3,6 +3,8 @@ import { Refusal } from '#util/refusal.ts';
 import { appendModel } from './append-model.ts';
 import { databaseModel } from './database-model.ts';
 import type { Call, ClientHistory, ModelName } from './history.ts';
+import { backdated, goesBack } from './local-reads.ts';
+import { logOrderSteps } from './log-order.ts';
 import { tookNoEffect, type SequentialModel } from './model.ts';
 import { mergeOrders, splitIntoParts, type HistoryPart } from './parts.ts';
 import { registerModel } from './register-model.ts';
@@ -18,6 +20,9 @@ export const STATES_DEFAULT = 200_000;
  * The search's state limit (plus one per operation) when it only has to explain a violation that is already certain.
  */
 const STATES_TO_EXPLAIN = 10_000;
+
+/** A shorter history is searched even if its log has an order, since the search's order leaves out what is not needed. */
+const LOG_ORDER_FROM = 1000;
 
 /** So many operations at the start of a `clash` matter most. Texts and pictures show them. */
 export const CLASH_SHOWN = 8;
@@ -99,6 +104,24 @@ export function checkHistory(history: ClientHistory, options: HistoryCheckOption
   return toEnd(checkHistorySteps(history, options));
 }
 
+/**
+ * Returns only the type of the verdict, which is cheaper: the log's order is tried first, and a violation that is certain
+ * is not explained.
+ * @param statesMax the search's limit, which is raised by one state for each operation
+ */
+export function judgeHistory(history: ClientHistory, statesMax = STATES_DEFAULT): LinearizabilityVerdict['type'] {
+  const { model, calls, slots = [] } = history;
+  if (toEnd(logOrderSteps(history)) !== null) return 'linearizable';
+  const hasAppends = calls.some(({ operation }) => operation.type === 'append');
+  if (!hasAppends && isHopeless(backdated(calls).filter((call) => !tookNoEffect(call)))) return 'violation';
+  return toEnd(searchSteps({ model, calls, slots }, { statesMax: statesMax + calls.length })).type;
+}
+
+/** Whether a fast test shows that no order exists. @param calls backdated, and only those that may have taken effect */
+export function isHopeless(calls: readonly Call[]): boolean {
+  return isContradictory(calls) || goesBack(calls);
+}
+
 /** Runs a search without its pauses. */
 export function toEnd<Result>(steps: Generator<void, Result>): Result {
   for (;;) {
@@ -110,9 +133,19 @@ export function toEnd<Result>(steps: Generator<void, Result>): Result {
 
 /** Like `checkHistory`, but yields periodically so that the thread can handle messages. */
 export function* checkHistorySteps(
-  { calls, model: meant, slots }: ClientHistory,
+  history: ClientHistory,
   options: HistoryCheckOptions = {},
 ): Generator<void, LinearizabilityVerdict> {
+  const triesLog = history.calls.length >= LOG_ORDER_FROM && (options.model ?? history.model) === history.model;
+  const order = triesLog ? yield* logOrderSteps(history) : null;
+  return order === null ? yield* searchSteps(history, options) : { type: 'linearizable', order, states: order.length };
+}
+
+function* searchSteps(
+  { calls: given, model: meant, slots }: ClientHistory,
+  options: HistoryCheckOptions,
+): Generator<void, LinearizabilityVerdict> {
+  const calls = backdated(given);
   const { model: name = meant, statesMax = STATES_DEFAULT, bytesMax = Infinity, late = () => false } = options;
   const unknown = calls.find(({ operation }) => !operationsOf[name].includes(operation.type));
   if (unknown !== undefined) throw new ModelError(name, unknown);
@@ -152,9 +185,7 @@ function* checkAgainst(
   // Check the smallest independent part of the history first, because a violation is easiest to find and to understand
   // there.
   parts.sort((a, b) => a.calls.length - b.calls.length);
-  const hopeless = model.grows
-    ? undefined
-    : parts.find((part) => isContradictory(part.calls.map((index) => calls[index]!)));
+  const hopeless = model.grows ? undefined : parts.find((part) => isHopeless(part.calls.map((index) => calls[index]!)));
   for (const part of hopeless === undefined ? parts : [hopeless]) {
     const search = new OrderSearch(
       model,

@@ -10,6 +10,7 @@ import { sessionOf } from '#protocols/log-service/database/sessions.ts';
 import { OPEN_MAX } from '#protocols/log-service/database/transactions.ts';
 import { pagedEntries } from '#util/paged.ts';
 import type { Call } from './history.ts';
+import { hasLocalReads } from './local-reads.ts';
 import { changesNothing, type SequentialModel, type OperationOutcome, type AccessedObjects } from './model.ts';
 import { sightings, valueName } from './seen.ts';
 
@@ -42,13 +43,15 @@ interface HistoryFacts {
 
 export function databaseModel(calls: readonly Call[]): SequentialModel<Database> {
   const study = analyzeHistory(calls);
+  // A wrong choice shows late if a commit or a stale read depends on it.
+  const looksAhead = study.transactions.size > 0 || hasLocalReads(calls);
   return {
     initial: createDatabase(),
     perform: (db, call) => perform(study, db, call),
     keyOf: (db) => keyOf(study, db),
     touched: (call) => touched(study, call),
     kindOf: (call) => kindOf(study, call),
-    ...(study.transactions.size > 0 && { values: { held: readKey, leadsTo: (held, read) => held === read } }),
+    ...(looksAhead && { values: { held: readKey, leadsTo: (held, read) => held === read } }),
   };
 }
 

@@ -9,6 +9,7 @@ export function withInitial(
   initial: string | ReadonlyMap<string, string> | null,
 ): ClientHistory {
   if (initial === null) return history;
+  const { model, guarantee } = history;
   const keys = new Set(history.calls.flatMap(({ operation }) => ('key' in operation ? [operation.key] : [])));
   const later = history.calls.map((call): Call => {
     const written = { invoked: String(call.invoked), returned: call.result && String(call.returned) };
@@ -24,5 +25,5 @@ export function withInitial(
     returned: 0,
     at: { invoked: 0, returned: 0 },
   }));
-  return { model: history.model, calls: [...later, ...writes] };
+  return { model, calls: [...later, ...writes], ...(guarantee && { guarantee }) };
 }

@@ -2,6 +2,7 @@ import type { Incident } from '../incident/incident.ts';
 import type { AnswerCounts } from './answered.ts';
 import type { LinearizabilityVerdict } from './check.ts';
 import type { FaultSpan } from './faults.ts';
+import type { SystemGuarantee } from './guarantee.ts';
 import type { Call } from './history.ts';
 
 export interface Linearization {
@@ -17,8 +18,8 @@ export interface Linearization {
   /** Only operations that changed since the requested event, with their indices in the history. */
   readonly calls: readonly { readonly index: number; readonly call: Call }[];
   readonly faults: readonly FaultSpan[];
-  /** The history was truncated at CALLS_MAX operations. */
-  readonly full: boolean;
+  /** What `verdict` is about. @default linearizability */
+  readonly guarantee?: SystemGuarantee;
   /** A program's first known wrong reply, or else its lack of service as of `head`. */
   readonly incident?: Incident;
 }

@@ -9,6 +9,8 @@ import { changesNothing, observedValue, type ModelValues } from './model.ts';
 
 /** Only so many of a key's pending reads are examined, which bounds the work per state. */
 const READS_MAX = 12;
+/** Likewise its pending writes. Any further one is assumed to supply the value. */
+const WRITES_MAX = 256;
 
 interface Access {
   readonly index: number;
@@ -74,8 +76,9 @@ export class Lookahead<State> {
   }
 
   #canSupply({ all, links }: Accesses, read: Access): boolean {
+    let count = 0;
     for (let at = links.first; at < all.length && all[at]!.call.invoked <= read.call.returned; at = links.after(at))
-      if (this.#values.leadsTo(all[at]!.value, read.value)) return true;
+      if (++count > WRITES_MAX || this.#values.leadsTo(all[at]!.value, read.value)) return true;
     return false;
   }
 

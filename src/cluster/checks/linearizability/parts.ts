@@ -3,6 +3,7 @@
  * Horn and Kroening, *Faster Linearizability Checking via P-Compositionality*.)
  */
 import type { Call } from './history.ts';
+import { processOf } from './local-reads.ts';
 import type { SequentialModel } from './model.ts';
 
 export interface HistoryPart {
@@ -23,9 +24,12 @@ export function splitIntoParts(
     while (parents[root] !== root) root = parents[root] = parents[parents[root]!]!;
     return root;
   };
+  // Local reads depend on what their client did with other keys, so such a client counts as an object.
+  const readers = new Set(indices.flatMap((index) => (calls[index]!.isLocal ? processOf(calls[index]!) : [])));
   const homes = indices.map((index) => {
     const { reads, writes } = model.touched(calls[index]!);
-    const touched = [...reads, ...writes].map((name) => {
+    const reader = readers.size > 0 && readers.has(processOf(calls[index]!)) ? [calls[index]!.client] : [];
+    const touched = [...reads, ...writes, ...reader].map((name) => {
       const object = objects.get(name) ?? parents.push(parents.length) - 1;
       objects.set(name, object);
       return object;

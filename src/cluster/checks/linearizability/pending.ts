@@ -1,5 +1,6 @@
 import type { Call } from './history.ts';
 import { DancingLinks } from './dancing-links.ts';
+import { predecessorsIn } from './local-reads.ts';
 import { changesNothing, type SequentialModel } from './model.ts';
 
 /** The operations that touch one object. `calls` is ascending; `links` holds the positions of the unplaced ones. */
@@ -19,12 +20,20 @@ interface ObjectAccess {
 
 /** The maximum number of stubborn sets (see `stubbornSets`) tried per search step. */
 const SETS_MAX = 24;
+const NONE: readonly number[] = [];
 
 export class PendingCalls {
   readonly #calls: readonly Call[];
   readonly #reading: readonly boolean[];
   readonly #touches: ObjectAccess[][] = [];
+  /** The unplaced operations, except for local reads: any number of those can be backdated to one position. */
   readonly #byInvocation: DancingLinks;
+  /** By operation: what a local read must follow, and the local reads that must follow it. */
+  readonly #predecessors: readonly (readonly number[] | undefined)[];
+  readonly #successors = new Map<number, number[]>();
+  /** The unplaced local reads whose predecessors are all placed. */
+  readonly #ready = new Set<number>();
+  readonly #isPlaced: Uint8Array;
   /** The answered operations that are not yet placed in the order, sorted by when they returned. */
   readonly #byReturn: DancingLinks;
   /** Each element is the number of the last stubborn set that included the operation. */
@@ -37,7 +46,17 @@ export class PendingCalls {
     this.#reading = calls.map((call) => call.result !== null && changesNothing(call));
     const indices = calls.map((_, index) => index);
     const answered = indices.filter((index) => calls[index]!.result !== null);
-    this.#byInvocation = new DancingLinks(calls.length, indices);
+    this.#isPlaced = new Uint8Array(calls.length);
+    this.#predecessors = predecessorsIn(calls);
+    for (const [index, predecessors] of this.#predecessors.entries()) {
+      if (predecessors?.length === 0) this.#ready.add(index);
+      for (const other of predecessors ?? [])
+        this.#successors.set(other, [...(this.#successors.get(other) ?? []), index]);
+    }
+    this.#byInvocation = new DancingLinks(
+      calls.length,
+      indices.filter((index) => this.#predecessors[index] === undefined),
+    );
     this.#byReturn = new DancingLinks(
       calls.length,
       answered.sort((a, b) => calls[a]!.returned - calls[b]!.returned),
@@ -61,7 +80,17 @@ export class PendingCalls {
       candidates.push(index);
       if (this.#reading[index]) reading.push(index);
     }
+    for (const index of this.#ready) {
+      if (this.#calls[index]!.invoked > limit) continue;
+      candidates.push(index);
+      reading.push(index);
+    }
     return { candidates, reading };
+  }
+
+  /** Returns an unplaced operation that a local read must follow, if there is one. */
+  awaitedBy(index: number): number | undefined {
+    return this.#predecessors[index]?.find((other) => this.#isPlaced[other] === 0);
   }
 
   /**
@@ -85,18 +114,25 @@ export class PendingCalls {
     let name = `${highest}`;
     for (let index = this.#byInvocation.first; index < highest; index = this.#byInvocation.after(index))
       name += `,${index}`;
-    return name;
+    return this.#ready.size === 0 ? name : `${name};${[...this.#ready].sort((a, b) => a - b).join()}`;
   }
 
   place(index: number): void {
-    this.#byInvocation.remove(index);
+    this.#isPlaced[index] = 1;
+    if (this.#predecessors[index] === undefined) this.#byInvocation.remove(index);
+    else this.#ready.delete(index);
+    for (const read of this.#successors.get(index) ?? NONE)
+      if (this.awaitedBy(read) === undefined) this.#ready.add(read);
     if (this.#calls[index]!.result !== null) this.#byReturn.remove(index);
     for (const { object, position } of this.#touches[index]!) object.links.remove(position);
   }
 
   /** Operations must be unplaced in the reverse order of their placement. */
   unplace(index: number): void {
-    this.#byInvocation.restore(index);
+    this.#isPlaced[index] = 0;
+    if (this.#predecessors[index] === undefined) this.#byInvocation.restore(index);
+    else this.#ready.add(index);
+    for (const read of this.#successors.get(index) ?? NONE) this.#ready.delete(read);
     if (this.#calls[index]!.result !== null) this.#byReturn.restore(index);
     for (const { object, position } of this.#touches[index]!) object.links.restore(position);
   }
@@ -112,7 +148,8 @@ export class PendingCalls {
   /**
    * Builds the smallest set of operations that contains the answered candidate `seed`, such that no conflicting
    * operation outside the set can be ordered before its members. If a conflicting operation cannot come next yet, the
-   * pending operation that returned first joins the set in its place.
+   * pending operation that returned first joins the set in its place. A local read that must wait brings in the
+   * operation that it waits for.
    */
   #stubbornSet(seed: number): number[] {
     const mark = ++this.#sets;
@@ -128,6 +165,11 @@ export class PendingCalls {
     const first = this.#byReturn.first;
     const limit = this.#limit;
     for (let i = 0; i < set.length; i++) {
+      const awaited = this.awaitedBy(set[i]!);
+      if (awaited !== undefined) {
+        add(awaited);
+        continue;
+      }
       for (const { object, writes: changes } of this.#touches[set[i]!]!) {
         if (object.takenBy === mark) continue;
         if (changes) object.takenBy = mark;

@@ -10,7 +10,7 @@ import type { CallEntry } from './places.ts';
 import { readExactJson } from './exact-json.ts';
 import type { FaultSpan } from './faults.ts';
 import { HISTORY_FORMAT, HISTORY_LENGTH_MAX, HISTORY_VERSION } from './file.ts';
-import { CALLS_MAX, modelNames, type Call, type ClientHistory, type ModelName } from './history.ts';
+import { modelNames, type Call, type ClientHistory, type ModelName } from './history.ts';
 import { readJepsen } from './jepsen/read.ts';
 import { normalizePositions } from './places.ts';
 import { unjudgedIn } from './unjudged.ts';
@@ -49,7 +49,7 @@ export function readHistory(text: string, name: string): ReadHistory {
   }
   if (isJepsenHistory(text)) return parsed(name, () => readJepsen(text, name));
   const problems: FieldProblem[] = [];
-  const json = parsed(name, () => readExactJson(text, { name, line: 1, listMax: CALLS_MAX }));
+  const json = parsed(name, () => readExactJson(text, { name, line: 1, listMax: Infinity }));
   const history = historyIn(json, problems);
   if (problems.length === 0) return history;
   const lines = linesOf(

@@ -121,7 +121,9 @@ function reignsOf(calls: readonly Call[]): Map<string, Reigns> {
     if (operation.type === 'write' && result?.type !== 'refused') {
       for (const commit of commits.get(operation.transaction) ?? []) {
         // The value is uncertain, because a later write of the same transaction may have replaced it.
-        written(operation.key, operation.value, commit.index, commit.call, false);
+        // A write without an answer may have missed its commit, whose return then proves nothing.
+        const effect = result === null ? { ...commit.call, returned: Infinity } : commit.call;
+        written(operation.key, operation.value, commit.index, effect, false);
       }
     }
     if (operation.type === 'get' && result?.type === 'value') seen(operation.key, result.value, call);

@@ -54,9 +54,8 @@ interface SearchFrame<State> {
   readonly placed: number;
   readonly path: Path;
   readonly highest: number;
-  readonly state: State;
-  readonly options: readonly Option<State>[];
-  tried: number;
+  /** The options that are still to try, the next one last. A frame keeps no other state, so that a long path stays small. */
+  options: Option<State>[];
 }
 
 interface Option<State> {
@@ -118,7 +117,7 @@ export class OrderSearch<State> {
     const stack: SearchFrame<State>[] = [this.#enter([], -1, this.#model.initial)];
     for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
       if (this.#pending.done) return { type: 'order', order: orderOf(frame.path) };
-      const option = frame.options[frame.tried++];
+      const option = frame.options.pop();
       if (option === undefined) {
         stack.pop();
         if (frame.placed < 0) continue;
@@ -151,7 +150,7 @@ export class OrderSearch<State> {
     this.states++;
     const highest = Math.max(placed, stack.at(-1)?.highest ?? -1);
     const path = placed < 0 ? null : { index: placed, before: stack.at(-1)!.path };
-    const frame = { placed, path, highest, state, options: [] as readonly Option<State>[], tried: 0 };
+    const frame: SearchFrame<State> = { placed, path, highest, options: [] };
     if (this.#pending.done) return frame;
     const stranded = this.#lookahead?.strandedRead(state, placed) ?? null;
     const { options, blocked } = stranded === null ? this.#optionsIn(state) : { options: [], blocked: stranded };
@@ -160,7 +159,7 @@ export class OrderSearch<State> {
       const name = `${this.#pending.placedKey(highest)} ${this.#model.keyOf(state)}`;
       if (!this.#tried.add(name)) return frame;
     }
-    frame.options = options;
+    frame.options = options.toReversed();
     return frame;
   }
 
@@ -206,6 +205,7 @@ export class OrderSearch<State> {
   /** Returns the state after an operation, or null if the model's answer differs. */
   #perform(state: State, index: number): State | null {
     this.#effort += PERFORM_EFFORT;
+    if (this.#pending.awaitedBy(index) !== undefined) return null;
     const call = this.#calls[index]!;
     const { state: after, result } = this.#model.perform(state, call);
     return matchesAnswer(result, call.result) ? after : null;

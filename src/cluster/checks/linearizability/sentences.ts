@@ -1,16 +1,18 @@
 import { describeOperation, describeResult } from '#protocols/log-service/operation.ts';
+import { capital } from '#util/format.ts';
 import type { PartialOrder, LinearizabilityFailure, LinearizabilityVerdict } from './check.ts';
+import type { SystemGuarantee } from './guarantee.ts';
 import type { Call } from './history.ts';
 import { observedValue, tookNoEffect } from './model.ts';
 
 const NAMED_MAX = 8;
 
-export function verdictText(verdict: LinearizabilityVerdict): string {
+export function verdictText(verdict: LinearizabilityVerdict, guarantee?: SystemGuarantee): string {
   switch (verdict.type) {
     case 'linearizable':
-      return 'Linearizable: one order explains every answer';
+      return `${capital(keptText(guarantee))}: one order explains every answer`;
     case 'violation':
-      return 'Not linearizable: no order explains every answer';
+      return `${capital(brokenText(guarantee))}: no order explains every answer`;
     case 'unknown':
       return `Not known: the search gave up after ${countOf(verdict.states, 'state')}`;
   }
@@ -48,4 +50,21 @@ export function objectsText(objects: readonly string[]): string {
 
 export function countOf(many: number, what: string): string {
   return `${many} ${what}${many === 1 ? '' : 's'}`;
+}
+
+/** Completes "the history is": `linearizable`, or `sequentially consistent, as ZooKeeper promises`. */
+export function keptText(guarantee: SystemGuarantee | undefined): string {
+  return guarantee === undefined ? 'linearizable' : `${guarantee.adjective}, as ${guarantee.system} promises`;
+}
+
+/** The opposite of `keptText`. */
+export function brokenText(guarantee: SystemGuarantee | undefined): string {
+  return guarantee === undefined
+    ? 'not linearizable'
+    : `not ${guarantee.adjective}, which ${guarantee.system} promises`;
+}
+
+/** `brokenText` as a heading in the terminal: `NOT LINEARIZABLE`. */
+export function brokenHeading(guarantee: SystemGuarantee | undefined): string {
+  return brokenText(guarantee).replace(/^[^,]+/, (words) => words.toUpperCase());
 }

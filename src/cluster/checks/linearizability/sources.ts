@@ -59,10 +59,11 @@ export function sourceFinder(
       .flatMap((write) => effectsOf(write).map((effect) => ({ write, effect, ...callAt(effect) })))
       .filter(({ invoked }) => invoked <= call.returned);
     // A write that had returned before another of them began, which in turn preceded the operation, was overwritten.
+    // A local read may still return it.
     const barrier = pairs
       .filter(({ write, operation }) => operation.type !== 'append' && callAt(write).result !== null)
       .reduce((latest, { invoked, returned }) => (returned < call.invoked ? Math.max(latest, invoked) : latest), -1);
-    return pairs.flatMap(({ write, effect, returned }) => (returned >= barrier ? [write, effect] : []));
+    return pairs.flatMap(({ write, effect, returned }) => (returned >= barrier || call.isLocal ? [write, effect] : []));
   }
 
   /** A transaction is open from its `begin` on. A refusal may also rest on its end, or on the number of its writes. */

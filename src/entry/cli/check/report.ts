@@ -7,8 +7,16 @@ import {
 import type { Call } from '#cluster/checks/linearizability/history.ts';
 import { observedValue, tookNoEffect } from '#cluster/checks/linearizability/model.ts';
 import { describeResult } from '#protocols/log-service/operation.ts';
-import { callText, countOf, objectsText, unwrittenText } from '#cluster/checks/linearizability/sentences.ts';
+import {
+  brokenHeading,
+  callText,
+  countOf,
+  keptText,
+  objectsText,
+  unwrittenText,
+} from '#cluster/checks/linearizability/sentences.ts';
 import { optionOf, megabytes, type CheckedHistory } from '#session/terminal/check/summary.ts';
+import { capital } from '#util/format.ts';
 import { shellWord } from '#util/shell-word.ts';
 
 /** A longer order is left to `--json`. */
@@ -21,6 +29,8 @@ export function checkText(checked: CheckedHistory): string {
   const clients = countOf(new Set(calls.map(({ client }) => client)).size, 'client');
   const where = branch === undefined ? '' : `, branch ${JSON.stringify(branch)}`;
   const lines = [`${countOf(calls.length, 'operation')} of ${clients}, model ${model}${where}`];
+  const { guarantee } = history;
+  if (guarantee !== undefined) lines.push(`${guarantee.system} promises ${guarantee.name}. ${guarantee.meaning}.`);
   if (incident !== null) lines.push(`NOT LINEARIZABLE: ${incidentLines(incident).join('\n  ')}`);
   // An order of a part is no verdict on the whole.
   else if (verdict.type !== 'linearizable' || state === 'passed') lines.push(...verdictLines(verdict, checked));
@@ -32,15 +42,16 @@ export function checkText(checked: CheckedHistory): string {
 
 function verdictLines(
   verdict: LinearizabilityVerdict,
-  { history: { calls }, seconds, mayLackInitial }: CheckedHistory,
+  { history: { calls, guarantee }, seconds, mayLackInitial }: CheckedHistory,
 ): string[] {
   const after = `(${countOf(verdict.states, 'state')})`;
+  const kept = capital(keptText(guarantee));
   switch (verdict.type) {
     case 'linearizable':
       return verdict.order.length > WHOLE_ORDER_MAX
-        ? [`Linearizable: one order explains every answer ${after}. --json lists it.`]
+        ? [`${kept}: one order explains every answer ${after}. --json lists it.`]
         : [
-            `Linearizable: this order explains every answer ${after}`,
+            `${kept}: this order explains every answer ${after}`,
             ...verdict.order.map((index, at) => `${String(at + 1).padStart(6)}  ${callText(calls[index]!)}`),
           ];
     case 'unknown': {
@@ -52,7 +63,7 @@ function verdictLines(
     }
     case 'violation':
       return [
-        `NOT LINEARIZABLE: no order explains every answer ${after}`,
+        `${brokenHeading(guarantee)}: no order explains every answer ${after}`,
         ...failureLines(calls, verdict.failure, mayLackInitial),
       ];
   }

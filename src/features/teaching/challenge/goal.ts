@@ -4,7 +4,6 @@ import type { RunEvent } from '#cluster/events/events.ts';
 import { whyImpossible } from '#cluster/by-hand/obstacles.ts';
 import type { DatedExpectation, ExpectationState } from '#cluster/replay/timeline.ts';
 import { readerOf } from '#cluster/world/votes.ts';
-import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import type { Goal } from '#scenario/teaching/challenge.ts';
 import { expectedOf, type ExpectationJudge } from '#scenario/expectations/expect.ts';
@@ -47,12 +46,7 @@ export class GoalTracker {
     this.#goals = meantGoals(header);
     const expected = (this.#expected = this.#goals.filter((one) => 'subject' in one));
     // A challenge ends at its time limit, and not after its trace: standing still must not meet a goal.
-    this.#judge = new RunJudge(
-      header,
-      { ...expectedOf(expected, this.#until, header), finalStep: Infinity },
-      CALLS_MAX,
-      moment,
-    );
+    this.#judge = new RunJudge(header, { ...expectedOf(expected, this.#until, header), finalStep: Infinity }, moment);
     this.#expectations = this.#judge.expectations;
     this.#overwrites = expected.length < this.#goals.length ? new OverwriteDetector(readerOf(header.protocol)!) : null;
     this.#reach = header.engine >= ENGINE_OUT_OF_REACH ? new Reach(header) : null;

@@ -5,6 +5,7 @@ import type { FaultSpan } from '#cluster/checks/linearizability/faults.ts';
 import { initialHints } from '#cluster/checks/linearizability/initial-hint.ts';
 import { withInitial } from '#cluster/checks/linearizability/initial.ts';
 import { readHistory, type ReadHistory } from '#cluster/checks/linearizability/read-file.ts';
+import { keptText } from '#cluster/checks/linearizability/sentences.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
 import { historyFindings } from '#scenario/judge/history-findings.ts';
 import { asOption, decide, type Findings } from '#scenario/judge/verdict.ts';
@@ -52,7 +53,9 @@ export async function judgeHistory(
     : await search(readHistory(text, name), request, signal);
   if (searched === null) return null;
   const { findings, ...checked } = searched;
-  const passed = findings.gaps?.length ? 'no violation was found' : 'the history is linearizable';
+  const passed = findings.gaps?.length
+    ? 'no violation was found'
+    : `the history is ${keptText(checked.history.guarantee)}`;
   const all = { ...findings, warnings: checked.warnings };
   return { ...checked, conclusion: decide(all, request, passed, isLibrary ? asOption : undefined) };
 }
@@ -113,7 +116,7 @@ async function search(
   const hints = isDoubtful ? await finishInTurns(initialHints(seen, initial, limits, advise), signal) : [];
   if (hints === null) return null;
   const [answered, isProgram] = [countAnswers(seen.calls), run?.isProgram ?? false];
-  const evidence = { verdict, answered, full: run?.full ?? false, isProgram, gaps: seen.gaps ?? [] };
+  const evidence = { verdict, answered, guarantee: history.guarantee, isProgram, gaps: seen.gaps ?? [] };
   // Initial values are operations without events, which a run's explanation cannot tell.
   const incident =
     run?.isProgram && initial === null && verdict.type === 'violation'

@@ -12,7 +12,6 @@ import { UsageError } from '../options/values.ts';
 export interface RunHistory extends ReadHistory {
   readonly isProgram: boolean;
   readonly names: Names | undefined;
-  readonly full: boolean;
   readonly trail: Trail;
 }
 
@@ -26,7 +25,7 @@ export async function replayForHistory(
   signal: AbortSignal,
 ): Promise<RunHistory | null> {
   if (readOnly !== '') throw new UsageError(`${name} cannot be checked. ${readOnly}`);
-  const recorder = new HistoryRecorder();
+  const recorder = new HistoryRecorder(run.header);
   const trail = new Trail();
   const faults: FaultEvent[] = [];
   const replayed = await replayInline({
@@ -52,7 +51,6 @@ export async function replayForHistory(
   const { protocol, names } = run.header;
   return {
     ...recorder.history(),
-    full: recorder.full,
     isProgram: protocol === PROGRAM,
     names,
     faults: withNames(names, () => faultsOf(faults)),

@@ -31,7 +31,7 @@ export const optionOf = { states: '--states', memory: '--memory', time: '--secon
 
 /** The JSON summary. Operations are given by their zero-based index in the history. */
 export function checkSummary({
-  history: { calls },
+  history: { calls, guarantee },
   model,
   verdict,
   state,
@@ -42,10 +42,12 @@ export function checkSummary({
   warnings,
   conclusion,
 }: CheckedHistory) {
-  const type = verdict === null ? ('none' as const) : state === 'passed' ? ('linearizable' as const) : state;
+  const passed = guarantee === undefined ? ('linearizable' as const) : ('consistent' as const);
+  const type = verdict === null ? ('none' as const) : state === 'passed' ? passed : state;
   return {
     type: 'summary' as const,
     verdict: type,
+    ...(guarantee && { guarantee: guarantee.name }),
     model,
     operations: calls.length,
     answered,
@@ -55,7 +57,11 @@ export function checkSummary({
     order: verdict?.type === 'linearizable' ? verdict.order : null,
     violation:
       verdict?.type === 'violation'
-        ? { property: 'Linearizability', text: violationText(calls, verdict.failure), ...verdict.failure }
+        ? {
+            property: guarantee?.name ?? 'Linearizability',
+            text: violationText(calls, verdict.failure),
+            ...verdict.failure,
+          }
         : null,
     ...(verdict?.type === 'unknown' && {
       limit: {

@@ -1,5 +1,3 @@
-import { blameSteps } from '#cluster/checks/linearizability/blame.ts';
-import { toEnd } from '#cluster/checks/linearizability/check.ts';
 import { programVerdict, type AnswerCounts, type ProgramVerdict } from '#cluster/checks/linearizability/answered.ts';
 import { incidentLines } from '#cluster/checks/incident/incident.ts';
 import { noServiceIn } from '#cluster/checks/incident/no-service.ts';
@@ -114,7 +112,7 @@ export class ProgramJudge {
   ): ProgramOutcome {
     const { command, mode, instances } = programOf(run.header)!;
     const evidence = this.#history.evidence();
-    const { calls, verdict: found, answered: operations, full } = evidence;
+    const { calls, answered: operations } = evidence;
     this.#isDeciding =
       instances !== undefined ||
       (run.header.clients === 0 && this.#decisions.hasDecided && reportedSort(run) !== 'store');
@@ -127,11 +125,11 @@ export class ProgramJudge {
       ? lacking('the checks missed what Synod ignored as invalid, which the warning quotes', 'requireComplete')
       : null;
     const { state, text } = (judged.state === 'passed' && ignored) || judged;
-    const failure = found.type === 'violation' ? toEnd(blameSteps({ model: 'database', calls }, found.failure)) : null;
+    const failure = this.#history.failure();
     const incident =
       failure !== null
         ? wrongReplyIn(calls, failure, this.#trail)
-        : state !== 'unanswered' && !full && noServiceIn(calls, this.#trail, this.#end);
+        : state !== 'unanswered' && noServiceIn(calls, this.#trail, this.#end);
     // An uncaught exception in one of the program's threads leaves the process alive, and shows only on its standard
     // error.
     const isUnexplained =

@@ -23,6 +23,7 @@ import { lossCauses } from '#cluster/network/packet.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { stepsToEnd } from '#scenario/trace/trace.ts';
+import { historyFields } from '#scenario/judge/history-verdict.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
 import type { UnrunCommands } from '#scenario/waiting.ts';
@@ -345,7 +346,7 @@ export class RunReport {
       packets: counters,
       service: this.#account.totals.service(at),
       periods: this.#account.json(at),
-      ...(history && { linearizability: history.verdict }),
+      ...(history && historyFields(history)),
       ...(reality && { reality }),
       proposed: this.#proposed,
       ...(this.#header.given && { given: givenVerdict(this.#header) }),

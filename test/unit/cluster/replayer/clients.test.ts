@@ -32,7 +32,6 @@ test("linearize returns the run's client history, faults and verdict", () => {
     seq: end.seq,
     head: end.seq,
     checked: 4,
-    full: false,
     verdict: { type: 'violation' },
   });
   expect(told.calls.map(({ call }) => call)).toEqual(historyOf(events).calls);

@@ -2,12 +2,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { checkHistory, runScenario, startCluster } from '../../../../src/index.ts';
 import { warningsBeforeRun } from '#scenario/expectations/expectations.ts';
 import { libraryText, storyNames } from '#scenario/library.ts';
 import { parseScenario } from '#scenario/parse.ts';
-import { HistoryRecorder } from '#cluster/checks/linearizability/history.ts';
 import { inProcess } from '#test/released/in-process.ts';
 import { jsonLines } from '#test/released/released.ts';
 
@@ -257,18 +256,4 @@ describe('an operation of a history', () => {
     expect(await checkHistory({ operations: [open] })).toMatchObject({ exitCode: 7, verdict: 'unanswered' });
     expect(await checkHistory({ operations: [open] }, { requireComplete: false })).toMatchObject({ exitCode: 0 });
   });
-});
-
-it('the check of a run whose history was cut says so', async () => {
-  const out = join(folder, 'cut.synod');
-  await runScenario({ ...base, ...log, until: '10 s' }, { out });
-  expect(await checkHistory(out, { strict: true })).toMatchObject({ exitCode: 0, warnings: [] });
-  // A run that really reaches the limit takes minutes.
-  const history = HistoryRecorder.prototype.history;
-  const cut = vi.spyOn(HistoryRecorder.prototype, 'history').mockImplementation(function (this: HistoryRecorder) {
-    return history.call(Object.defineProperty(this, 'full', { value: true }));
-  });
-  onTestFinished(() => cut.mockRestore());
-  const missing = [expect.stringMatching(/^only the first \d+ operations were checked$/)];
-  expect(await checkHistory(out)).toMatchObject({ exitCode: 7, verdict: 'unknown', conclusion: { missing } });
 });

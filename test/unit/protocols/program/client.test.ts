@@ -28,7 +28,6 @@ function verdictOf(run: Run) {
   return programVerdict({
     verdict: checkHistory(history),
     answered: countAnswers(history.calls),
-    full: false,
     isProgram: true,
   });
 }

@@ -4,7 +4,7 @@ import { hasJepsenEntries } from '#cluster/run-file/kind.ts';
 import { show } from '#protocols/kit/fields.ts';
 import type { ObservedResult, ObservedOperation } from '#protocols/log-service/operation.ts';
 import type { FaultSpan } from '../faults.ts';
-import { CALLS_MAX, type Call, type ClientHistory } from '../history.ts';
+import { type Call, type ClientHistory } from '../history.ts';
 import { entriesIn, valueText } from './entries.ts';
 import { tableAsEdn } from './table.ts';
 import { nemesisSpans, timesOf } from './times.ts';
@@ -111,7 +111,7 @@ function pairsOf(steps: readonly JepsenStep[]): InvocationPair[] {
       const session = (last?.session ?? 0) + Number(last?.completion?.type === 'info');
       const pair = { invoke: step, session, completion: null };
       latest.set(client, pair);
-      if (pairs.push(pair) > CALLS_MAX) step.refuse(`there are more than ${CALLS_MAX.toLocaleString('en')} operations`);
+      pairs.push(pair);
     } else if (last?.completion !== null) step.refuse(`this ${f} was never invoked. Is a part of the file missing?`);
     else if (last.invoke.f === f) last.completion = step;
     else step.refuse(`this completes a ${f}, but the process invoked a ${last.invoke.f} in line ${last.invoke.line}`);

@@ -16,7 +16,6 @@ import { makeFolder } from '#util/system/make-folder.ts';
 import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
-import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
 import { refusalText } from '#cluster/script/script.ts';
@@ -133,7 +132,7 @@ async function once(
 function follow(run: ComparedCluster): () => Pick<FinishedComparedRun, 'expectations' | 'warnings' | 'exitCode'> {
   const { start, cluster, measures } = run;
   // Comparisons often carry a heavy load.
-  const judge = new RunJudge(start.header, start.expected, CALLS_MAX);
+  const judge = new RunJudge(start.header, start.expected);
   const script = new ScriptWarnings(start.header);
   run.onEvent = (event) => {
     judge.take(event);

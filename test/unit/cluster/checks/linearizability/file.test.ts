@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { historyText } from '#cluster/checks/linearizability/file.ts';
 import { HistoryFileError, readHistory } from '#cluster/checks/linearizability/read-file.ts';
-import { CALLS_MAX } from '#cluster/checks/linearizability/history.ts';
 import { callText } from '#cluster/checks/linearizability/sentences.ts';
 import { historyFromNotation } from '#test/support/histories.ts';
 import { simulatedHistory } from '#test/support/random/simulated-history.ts';
@@ -191,7 +190,6 @@ describe('a client history file', () => {
       { ...head, operations: [{ ...call, client: [] }, call, { ...call, session: -1 }] },
       ['operations[0].client', 'operations[2].session'],
     ],
-    ['too many operations', { ...head, operations: Array.from({ length: CALLS_MAX + 1 }, () => 0) }, ['']],
   ])('a client history file is rejected with %s', (_, file, fields) => expect(problemFields(file)).toEqual(fields));
 
   it('the history parser reports at most ten problems, each of bounded length', () => {

@@ -10,10 +10,10 @@ import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { expectedOf } from '#scenario/expectations/expect.ts';
 import { protocolOf } from '#protocols/kits.ts';
 
-function judged(program: MemoryProgram, seconds: number, callsMax = Infinity) {
+function judged(program: MemoryProgram, seconds: number) {
   const run = programRun('lock-step', program);
   run.cluster.runUntil(seconds * 1e6);
-  const history = new HistoryJudge(callsMax, true);
+  const history = new HistoryJudge(run.cluster.run().header, true);
   const judge = new ProgramJudge(history);
   for (const event of run.events()) for (const one of [history, judge]) one.take(event);
   return { judge, history, outcome: judge.outcome(run.cluster.run(), []) };
@@ -24,12 +24,10 @@ it('a history without a success is no pass, although it is linearizable', () => 
   expect(outcome.verdict).toBe('unanswered');
 });
 
-it('an undecided or cut history is no pass', () => {
+it('an undecided history is no pass', () => {
   const { outcome, history } = judged(proxyTo('lin-kv'), 1);
   expect(outcome.verdict).toBe('passed');
   expect(programVerdict({ ...history.evidence(), verdict: { type: 'unknown' } }).state).toBe('unknown');
-  const all = outcome.operations.invoked;
-  expect([all, all - 1].map((max) => judged(proxyTo('lin-kv'), 1, max).outcome.verdict)).toEqual(['passed', 'unknown']);
 });
 
 it('the demands for service and recovery fail a linearizable run that has stopped serving', () => {
