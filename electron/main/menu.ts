@@ -3,7 +3,7 @@ import type { MenuItemConstructorOptions } from 'electron';
 import type { MenuAction } from '#entry/window/contract.ts';
 import type { CoreMenuAction } from '#session/contract/menu-actions.ts';
 import { dateText, recentText } from '#util/format.ts';
-import type { RecentRun } from '#cluster/replay/timeline.ts';
+import { RECENT_MAX, type RecentRun } from '#cluster/replay/timeline.ts';
 
 interface MenuEntry {
   readonly label: string;
@@ -52,7 +52,10 @@ export function menuTemplate(
         {
           label: 'Recent Runs',
           enabled: recent.length > 0,
-          submenu: recent.map((run) => ({ label: recentLabel(run), click: () => openRecent(run.id) })),
+          submenu: [
+            ...recent.slice(0, RECENT_MAX).map((run) => ({ label: recentLabel(run), click: () => openRecent(run.id) })),
+            ...(recent.length > RECENT_MAX ? [{ label: 'Older runs are under the run’s title', enabled: false }] : []),
+          ],
         },
         separator,
         item('Save', 'save', 'CmdOrCtrl+S'),

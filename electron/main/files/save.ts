@@ -1,10 +1,10 @@
-import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { fileText } from '#session/files/file-text.ts';
 import { systemCode } from '#util/system/system-errors.ts';
 import { saveText, WriteError } from '#util/system/write-file.ts';
 import { markedIfTable } from '#session/files/file-access.ts';
+import { checksumOf } from '#session/files/saved-copy.ts';
 
 /** Writes a file atomically. @throws CommandError with the path, cause and remedy. */
 export async function saveUserFile(
@@ -33,14 +33,6 @@ export async function saveUnlessChanged(path: string, text: string, checksum: st
     if (error instanceof FileChangedError) return false;
     throw error;
   }
-}
-
-/**
- * Hashes a file's text to detect changes. Modification times are unreliable: sync clients and network drives alter
- * them.
- */
-export function checksumOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }
 
 async function hasChanged(path: string, checksum: string): Promise<boolean> {

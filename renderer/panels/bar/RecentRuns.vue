@@ -1,17 +1,21 @@
 <script setup lang="ts">
 import { History } from '@lucide/vue';
 import { DropdownMenuItem } from 'reka-ui';
+import { computed, ref } from 'vue';
+import { RECENT_MAX } from '#cluster/replay/timeline.ts';
 import { dateText, recentText } from '#util/format.ts';
 import SubMenu from '../../stage/menu/SubMenu.vue';
 import { useFiles } from '../../stores/files.ts';
 
 const files = useFiles();
+const shownCount = ref(RECENT_MAX);
+const olderCount = computed(() => files.recent.length - shownCount.value);
 </script>
 
 <template>
   <SubMenu label="Recent runs" :icon="History" :disabled="files.recent.length === 0">
     <DropdownMenuItem
-      v-for="found in files.recent"
+      v-for="found in files.recent.slice(0, shownCount)"
       :key="found.id"
       class="menu-item"
       :title="found.lost"
@@ -23,6 +27,9 @@ const files = useFiles();
         <span class="small-print">{{ recentText(found) }}{{ found.lost === '' ? '' : ', damaged' }}</span>
         <span class="small-print">{{ dateText(found.saved) }}</span></span
       >
+    </DropdownMenuItem>
+    <DropdownMenuItem v-if="olderCount > 0" class="menu-item" @select.prevent="shownCount += RECENT_MAX">
+      Show older runs ({{ olderCount }})
     </DropdownMenuItem>
   </SubMenu>
 </template>

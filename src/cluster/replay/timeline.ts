@@ -174,6 +174,9 @@ export interface Comparison {
   readonly chosen: readonly { readonly slot: number; readonly a: string | null; readonly b: string | null }[];
 }
 
+/** Recent runs beyond this many are pruned, but only if a file holds them. Menus show this many at a time. */
+export const RECENT_MAX = 50;
+
 export interface RecentRun {
   readonly id: string;
   readonly title: string;

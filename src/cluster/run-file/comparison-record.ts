@@ -9,6 +9,8 @@ const recordSchema = z.object({
   closed: z.boolean(),
   /** Whether the user has changed the comparison. */
   touched: z.boolean(),
+  /** A file that holds all of it. */
+  savedCopy: z.object({ path: z.string(), checksum: z.string() }).optional(),
   summary: z.object({ title: z.string(), name: z.string(), commands: z.int(), notes: z.int().optional(), at: z.int() }),
   /** The text of the comparison's file. */
   file: z.string(),

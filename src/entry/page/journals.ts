@@ -7,7 +7,7 @@ import { parseSession } from '#cluster/run-file/read-journal.ts';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import type { RecentRun } from '#cluster/replay/timeline.ts';
 import { COMPARISON_PREFIX, type ComparisonSlot } from '#session/files/comparison-journal.ts';
-import { isTouched, listingOf, RECENT_MAX, type RunListing } from '#session/files/run-listing.ts';
+import { isTouched, listingOf, type RunListing } from '#session/files/run-listing.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { PageStore } from './store.ts';
 
@@ -104,8 +104,9 @@ export class PageJournals implements JournalStore {
       return entry === undefined ? [] : { id, ...entry };
     });
     found.sort((a, b) => b.saved.localeCompare(a.saved));
+    // A page cannot tell whether a download still exists, so it prunes no run that holds work.
     const kept = found.filter(({ touched }) => touched);
-    const gone = [...kept.splice(RECENT_MAX), ...found.filter(({ touched }) => !touched).slice(UNTOUCHED_MAX)];
+    const gone = found.filter(({ touched }) => !touched).slice(UNTOUCHED_MAX);
     for (const { id } of gone) this.#store.remove(id);
     return kept.map(({ id, saved, listing, interrupted }) => ({
       ...listing,

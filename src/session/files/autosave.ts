@@ -1,13 +1,14 @@
 import type { ProgressMark, JournalSession as SavedSession } from '#cluster/run-file/journal.ts';
 import type { SessionProgress } from './session-journal.ts';
 import type { MainProblem } from '../contract/contract.ts';
+import type { DocumentFile } from './document.ts';
 
 export interface Journal {
   append(news: SessionProgress): Promise<void>;
   replace(session: SavedSession): Promise<void>;
   flush(): Promise<void>;
   close(): Promise<void>;
-  keep(mark: ProgressMark | null): Promise<void>;
+  keep(mark: ProgressMark | null, savedCopy?: DocumentFile): Promise<void>;
 }
 
 export type StartJournal = (options: {
@@ -91,13 +92,14 @@ export class Autosave {
   /**
    * Closes the journal and keeps it on disk.
    * @param mark the run's final position; `null` if it was interrupted
+   * @param savedCopy a file that holds all of the run
    * @throws a file system error; the previous contents remain.
    */
-  async keep(mark: ProgressMark | null): Promise<void> {
+  async keep(mark: ProgressMark | null, savedCopy?: DocumentFile): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
     this.#journal ??= this.#createJournal();
-    await this.#journal.keep(mark).finally(() => this.#withdrawProblem());
+    await this.#journal.keep(mark, savedCopy).finally(() => this.#withdrawProblem());
   }
 
   #withdrawProblem(): void {

@@ -77,6 +77,11 @@ export abstract class Document<Contents> {
     return this.#file;
   }
 
+  /** The file, if it has every edit. */
+  protected get savedCopy(): DocumentFile | undefined {
+    return (!this.state.edited && this.#file) || undefined;
+  }
+
   get fileName(): string {
     return basename(this.path ?? '');
   }

@@ -6,7 +6,7 @@ import { runFileError, RunFileError } from '#cluster/run-file/error.ts';
 import type { ParsedSession } from '#cluster/run-file/journal.ts';
 import { parseSession, readSummary } from '#cluster/run-file/read-journal.ts';
 import type { RunPlace, Run } from '#cluster/setup/run.ts';
-import type { RecentRun } from '#cluster/replay/timeline.ts';
+import { RECENT_MAX, type RecentRun } from '#cluster/replay/timeline.ts';
 import { removeFile, renameFile } from '#util/system/busy-files.ts';
 import { COMPARISON_SUFFIX, isComparisonId } from './comparison-journal.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
@@ -16,7 +16,9 @@ import { replayTo } from '#cluster/inline/replay.ts';
 import { isOpenHere, JOURNAL_SUFFIX } from './session-journal.ts';
 import { systemFault } from '#util/system/system-errors.ts';
 import { TEMP_FILE_NAME } from '#util/system/write-file.ts';
-import { isTouched, listingOf, nameFor, RECENT_MAX, listedSteps } from './run-listing.ts';
+import { isTouched, listingOf, nameFor, listedSteps } from './run-listing.ts';
+import type { DocumentFile } from './document.ts';
+import { isIntact, readSavedCopy, SAVED_SUFFIX } from './saved-copy.ts';
 
 export interface RecoveredSession extends ParsedSession {
   readonly run: Run;
@@ -43,29 +45,61 @@ type JournalOwner = Pick<ParsedSession, 'closed' | 'process'>;
 interface ListedRun {
   readonly run: RecentRun;
   readonly touched: boolean;
+  readonly savedCopy?: DocumentFile | undefined;
 }
 
+/** The listings of the folder that was read last, by ID. Unsaved runs pile up, and each new run lists them all. */
+let listings = new Map<string, { readonly version: string; readonly listed: ListedRun }>();
+
 /**
- * Lists the recent runs, latest first, without open sessions. Deletes runs beyond `RECENT_MAX`, and all untouched runs
- * but the latest.
+ * Lists the recent runs, latest first, without open sessions. Deletes all untouched runs but the latest, and runs
+ * beyond `RECENT_MAX` that a file still holds. The only copy of a user's work is never deleted.
  */
 export async function recentRuns(folder: string): Promise<RecentRun[]> {
   const names = await readdir(folder).catch(() => [] as string[]);
   await Promise.all(names.map((name) => removeStaleTempFile(folder, name)));
-  const found: ListedRun[] = [];
-  // Read one at a time, because together they may exceed memory.
-  for (const name of names) {
-    const suffix = suffixOf(name);
-    if (!name.endsWith(suffix)) continue;
-    const listed = await readListing(folder, name.slice(0, -suffix.length));
-    if (listed !== null) found.push(listed);
+  const found = (await readListings(folder, names)).sort((a, b) => (a.run.saved < b.run.saved ? 1 : -1));
+  const gone = new Set(found.filter(({ touched }) => !touched).slice(1));
+  const notes = new Set(names.filter((name) => name.endsWith(SAVED_SUFFIX)));
+  for (const old of found.filter((one) => !gone.has(one)).slice(RECENT_MAX)) {
+    const note = old.run.id + SAVED_SUFFIX;
+    const copy = notes.has(note) ? await readSavedCopy(join(folder, note)) : old.savedCopy;
+    if (copy !== undefined && (await isIntact(copy))) gone.add(old);
   }
-  found.sort((a, b) => (a.run.saved < b.run.saved ? 1 : -1));
-  const untouched = found.filter(({ touched }) => !touched).slice(1);
-  const kept = found.filter((one) => !untouched.includes(one));
-  const gone = [...untouched, ...kept.splice(RECENT_MAX)];
-  await Promise.all(gone.map(({ run }) => removeFile(pathOf(folder, run.id)).catch(() => {})));
-  return kept.map(({ run }) => run);
+  const journals = new Set(names);
+  for (const { run } of gone) {
+    await removeFile(pathOf(folder, run.id)).catch(() => {});
+    journals.delete(run.id + JOURNAL_SUFFIX);
+  }
+  for (const note of notes)
+    if (!journals.has(note.slice(0, -SAVED_SUFFIX.length) + JOURNAL_SUFFIX))
+      await removeFile(join(folder, note)).catch(() => {});
+  return found.filter((one) => !gone.has(one)).map(({ run }) => run);
+}
+
+/** Reads only the journals that have changed since the last time. */
+async function readListings(folder: string, names: readonly string[]): Promise<ListedRun[]> {
+  const ids = names
+    .filter((name) => name.endsWith(suffixOf(name)))
+    .map((name) => name.slice(0, -suffixOf(name).length));
+  const versions = await Promise.all(ids.map((id) => versionOf(join(folder, id + suffixOf(id)))));
+  const read: typeof listings = new Map();
+  // Read one at a time, because together they may exceed memory.
+  for (const [index, id] of ids.entries()) {
+    const [version, known] = [versions[index]!, listings.get(id)];
+    const listed = known?.version === version && !isOpenHere(id) ? known.listed : await readListing(folder, id);
+    if (listed === null) continue;
+    read.set(id, { version, listed });
+    // A listing that has begun meanwhile need not read it again.
+    listings.set(id, { version, listed });
+  }
+  listings = read;
+  return [...read.values()].map(({ listed }) => listed);
+}
+
+async function versionOf(path: string): Promise<string> {
+  const found = await stat(path).catch(() => null);
+  return [path, found?.ino, found?.size, found?.mtimeMs, found?.ctimeMs].join(' ');
 }
 
 /**
@@ -131,8 +165,8 @@ async function readListing(folder: string, id: string): Promise<ListedRun | null
     if (isComparisonId(id)) {
       const record = parseComparisonRecord(text, id + COMPARISON_SUFFIX);
       if (await isInUse(folder, id, record)) return null;
-      const { summary, closed, touched } = record;
-      return { run: { id, saved, ...summary, branches: 1, closed, lost: '' }, touched };
+      const { summary, closed, touched, savedCopy } = record;
+      return { run: { id, saved, ...summary, branches: 1, closed, lost: '' }, touched, savedCopy };
     }
     const summary = readSummary(text, id);
     if (summary !== null) {

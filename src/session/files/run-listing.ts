@@ -7,8 +7,6 @@ import { protocolNamed } from '#protocols/kits.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { FIRST_BRANCH } from '#cluster/run-file/branches.ts';
 
-export const RECENT_MAX = 50;
-
 export type RunListing = Omit<RecentRun, 'id' | 'saved' | 'closed' | 'lost'>;
 
 export function listingOf(session: JournalSession): RunListing {
@@ -23,12 +21,13 @@ export function nameFor(title: string, { protocol, config, nodes }: RunHeader): 
   return `${programOf({ protocol, config })?.command ?? protocolNamed(protocol).title}, ${nodes.length} node${nodes.length === 1 ? '' : 's'}`;
 }
 
-/** Whether a session has a fork, a branch name, a note, a draft, an unscripted command or a program's output. */
+/** Whether a session has a fork, a branch name, a note, unplayed text, an unscripted command or a program's output. */
 export function isTouched({ branches, extras }: JournalSession): boolean {
   // A journal does not say who wrote a note, so those of a scenario count too.
   if (extras?.notes?.length) return true;
   const [first, ...more] = branches;
-  if (first === undefined || more.length > 0 || first.name !== FIRST_BRANCH || first.written?.draft) return true;
+  if (first === undefined || more.length > 0 || first.name !== FIRST_BRANCH) return true;
+  if (first.written?.draft || first.written?.unplayed) return true;
   return first.run.journal.some(({ scripted, command }) => scripted === undefined && command.type !== 'died');
 }
 

@@ -22,6 +22,8 @@ import { removeFile } from '#util/system/busy-files.ts';
 import { ownIdentity } from '#util/system/process-identity.ts';
 import { systemFault } from '#util/system/system-errors.ts';
 import { replaceFile } from '#util/system/write-file.ts';
+import type { DocumentFile } from './document.ts';
+import { noteSavedCopy, SAVED_SUFFIX } from './saved-copy.ts';
 
 /**
  * The minimum interval between progress marks. With the router's 250 ms reporting interval and a sync, a kill loses
@@ -152,9 +154,10 @@ export class SessionJournal {
   /**
    * Ends the session and keeps its journal.
    * @param mark the run's final position; `null` leaves the session marked as interrupted
+   * @param savedCopy a file that holds all of the run
    * @throws a file system error; the synced data then remains as an interrupted session
    */
-  async keep(mark: ProgressMark | null): Promise<void> {
+  async keep(mark: ProgressMark | null, savedCopy?: DocumentFile): Promise<void> {
     if (!(await this.#stop())) return;
     await this.#end(async () => {
       if (mark !== null && mark.seq >= this.#mark.seq) this.#mark = mark;
@@ -164,6 +167,7 @@ export class SessionJournal {
       if (mark !== null) this.#pending.push(closedText(this.#currentSession()));
       await this.#appendPending();
     });
+    if (savedCopy !== undefined) await noteSavedCopy(join(this.#options.folder, this.id + SAVED_SUFFIX), savedCopy);
   }
 
   /** Stops background writes. @returns false if they were already stopped */

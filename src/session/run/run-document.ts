@@ -177,7 +177,9 @@ export class RunDocument extends Document<RunContents> {
     try {
       if (autosave === null || !this.hasWork) return await autosave?.close();
       if (this.#hasUnsavedPlaces) this.#rewriteJournal();
-      await autosave.keep(session.readOnly === '' ? await session.latestMark() : this.#readOnlyMark());
+      const mark = session.readOnly === '' ? await session.latestMark() : this.#readOnlyMark();
+      // A program's recording grows without an edit, so its file may lack the end.
+      await autosave.keep(mark, session.recording === null ? this.savedCopy : undefined);
     } catch (error) {
       this.#host.engine.report(error);
     }

@@ -159,6 +159,21 @@ describe('recovery', () => {
     expect(on.run.session!.title).toBe('Closed');
     expect(on.files.recent.map(({ id }) => id)).toEqual(['a']);
   });
+
+  it('shows older runs on request', SLOW, async () => {
+    on.files.recent = Array.from({ length: 60 }, (_, i) => ({ ...on.files.recent[0]!, id: `${i}`, name: `Old ${i}` }));
+    const shown = () => document.body.textContent.match(/Old \d+/g)?.length;
+    on.files.recent = on.files.recent.map((run) => ({ ...run, closed: true }));
+    show(RunMenu);
+    for (const find of [() => one('button.title'), () => one('[role="menuitem"]', 'Recent runs')]) {
+      find().dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+      await settled();
+    }
+    expect(shown()).toBe(50);
+    one('[role="menuitem"]', 'Show older runs (10)').click();
+    await settled();
+    expect(shown()).toBe(60);
+  });
 });
 
 describe('the exactness indicator', () => {

@@ -75,7 +75,7 @@ export class OpenComparison extends Document<ComparisonFile> {
       // copy.
       await this.#commands;
       for (; this.#unstored.length > 0; this.#unstored.shift()) await this.#unstored[0]!();
-      return this.#record(contents);
+      return { ...this.#record(contents), savedCopy: this.savedCopy };
     };
     this.#journal = new ComparisonJournal({ ...parts, slot: parts.journals.comparisonSlot(), snapshot });
   }

@@ -1,7 +1,7 @@
 /** Progress in lessons, challenges and practice sets, and the rule by which two copies of it merge. */
 import * as z from 'zod';
 
-/** There is no end to practice sets, so only the most recently used are remembered. */
+/** There is no end to practice sets, so of those without an answer only the most recently used are remembered. */
 const PRACTICE_SETS_MAX = 50;
 export const PRACTICE_ID = /^practice (\S+) (\d+)(?: (\S+))?$/;
 
@@ -68,7 +68,11 @@ export function mergeProgress(...copies: readonly SavedProgress[]): SavedProgres
     byId.set(entry.id, known === undefined ? entry : mergeEntries(known, entry));
   }
   const all = [...byId.values()].sort((a, b) => a.changed - b.changed);
-  const forgotten = all.filter(({ id }) => PRACTICE_ID.test(id)).slice(0, -PRACTICE_SETS_MAX);
+  const forgotten = all
+    .filter(({ id }) => PRACTICE_ID.test(id))
+    .slice(0, -PRACTICE_SETS_MAX)
+    // A set whose answers were cleared stays, or a merge could bring them back.
+    .filter(({ picks = [], restarts }) => picks.length === 0 && restarts === undefined);
   return {
     entries: all.filter((entry) => !forgotten.includes(entry)),
     declined: copies.some(({ declined }) => declined),

@@ -321,11 +321,13 @@ describe('saved progress', () => {
     expect(useLesson().view).toMatchObject({ index: 0, phase: 'task', guess: null });
   });
 
-  it('is kept for the last 50 practice sets, and for every lesson', async () => {
+  it('is kept for the last 50 practice sets, every answered set and every lesson', async () => {
     await scene();
     const progress = useProgress();
     const ids = ['lesson-2', ...Array.from({ length: 51 }, (_, seed) => `practice raft ${seed}`)];
+    progress.keep('practice paxos 1', { step: 1, finished: false, picks: [2] });
     for (const id of ids) progress.keep(id, { step: 2, finished: false });
+    expect(progress.of('practice paxos 1').picks).toEqual([2]);
     expect(ids.filter((id) => progress.of(id).step === 0)).toEqual(['practice raft 0']);
   });
 

@@ -11,6 +11,8 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { defaultRunStart } from '#session/run/runs.ts';
 import { FailingDisk, type HostName, type OpenApp } from '#test/support/disks/failing-disk.ts';
 import { runInline } from '#test/support/inline-jobs.ts';
+import { RECENT_MAX } from '#cluster/replay/timeline.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 interface Work {
   /** Opens the document that will hold the work. */
@@ -313,4 +315,34 @@ it('the command line keeps an unshrunk finding if the shrunk one cannot be saved
   disk.isFull = true;
   expect(await files.save(finding)).toMatchObject({ file: null, problem: expect.stringContaining('full') });
   expect(readdirSync(disk.folder).map((name) => join(disk.folder, name))).toContain(draft);
+});
+
+it.each(HOSTS)('%s prunes no work that is only under Recent runs, however many runs follow', SLOW, async (host) => {
+  const app = await disk.launch(host);
+  const isSaving = host === 'the desktop';
+  const save = (work: Work) => isSaving && app.files.save(true, work.document(app));
+  const savedCases = ['a note', 'a comparison’s note'].map((kind) => WORK[kind]!);
+  for (const work of savedCases) {
+    await work.begin(app);
+    await work.change(app, FIRST);
+    await save(work);
+    await work.change(app, SECOND);
+    await work.replace(app);
+  }
+  const edited = (await app.recent.list()).map(({ id }) => id);
+  expect(edited).toHaveLength(2);
+  for (const [index, work] of savedCases.entries()) {
+    await work.begin(app);
+    await work.change(app, FIRST);
+    await save(work);
+    await work.replace(app);
+    for (let run = 0; run <= RECENT_MAX; run++) {
+      await app.service.setNotes(runOf(app), notes(FIRST));
+      await app.service.begin({ ...another, paused: true });
+    }
+    const ids = (await app.recent.list()).map(({ id }) => id);
+    expect(ids).toEqual(expect.arrayContaining(edited));
+    // Only the desktop knows that a file still holds the one that was saved last.
+    expect(ids).toHaveLength(2 + (index + 1) * (RECENT_MAX + 1 + (isSaving ? 0 : 1)));
+  }
 });

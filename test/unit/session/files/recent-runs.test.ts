@@ -12,7 +12,9 @@ import { discard, recentRuns, recover, supersede } from '#session/files/recent-r
 import { SessionJournal } from '#session/files/session-journal.ts';
 import { shortRunFile } from '#test/support/run-files.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
-import { RECENT_MAX } from '#session/files/run-listing.ts';
+import { RECENT_MAX } from '#cluster/replay/timeline.ts';
+import { checksumOf } from '#session/files/saved-copy.ts';
+import { comparisonRecordText } from '#cluster/run-file/comparison-record.ts';
 
 const file = shortRunFile();
 const { header, journal: commands } = file.run;
@@ -100,12 +102,33 @@ describe('recent runs', () => {
     ]);
   });
 
-  test(`recent runs are limited to the latest ${RECENT_MAX}`, async () => {
+  test(`beyond the latest ${RECENT_MAX}, only runs that a file still holds are pruned`, async () => {
     const folder = scratch();
-    for (let index = 0; index < RECENT_MAX + 3; index++) leaveJournal(folder, `run-${index}`, touched, index);
-    const ids = await idsIn(folder);
-    expect(ids).toEqual(Array.from({ length: RECENT_MAX }, (_, index) => `run-${index}`));
-    expect(readdirSync(folder)).toHaveLength(RECENT_MAX);
+    const latest = Array.from({ length: RECENT_MAX }, (_, index) => `run-${index}`);
+    const old = ['unsaved', 'saved', 'changed', 'deleted', 'comparison-unsaved', 'comparison-saved'];
+    const path = join(scratch(), 'run.synod');
+    writeFileSync(path, 'saved');
+    const saved = { path, checksum: checksumOf('saved') };
+    const copies: Record<string, typeof saved> = {
+      'run-0': saved,
+      saved,
+      changed: { path, checksum: checksumOf('earlier') },
+      deleted: { ...saved, path: `${path}.gone` },
+    };
+    for (const [id, copy] of Object.entries(copies)) writeFileSync(join(folder, `${id}.saved`), JSON.stringify(copy));
+    for (const [ago, id] of [...latest, ...old].entries()) {
+      if (!id.startsWith('comparison-')) leaveJournal(folder, id, touched, ago);
+      else {
+        const summary = { title: '', name: id, commands: 1, at: 0 };
+        const savedCopy = id === 'comparison-saved' ? saved : undefined;
+        const record = { process: gone, closed: true, touched: true, summary, file: '', savedCopy };
+        writeFileSync(join(folder, `${id}.comparison`), comparisonRecordText(record));
+        utimesSync(join(folder, `${id}.comparison`), ago, ago);
+      }
+    }
+    const kept = [...latest, 'unsaved', 'changed', 'deleted', 'comparison-unsaved'];
+    expect([await idsIn(folder), await idsIn(folder)]).toEqual([kept, kept]);
+    expect(readdirSync(folder).filter((name) => /^(comparison-)?saved/.test(name))).toEqual([]);
   });
 
   test('recent runs include only the latest of the interrupted runs that the user never touched', async () => {
