@@ -46,6 +46,7 @@ export interface ProgramScenario {
   /** The command that the file asks for, not yet allowed by the user. */
   readonly command: string;
   readonly path: string;
+  readonly text: string;
   readonly nodes: number;
   readonly firstName: 0 | 1;
   start(program: StartedProgram): RunStart;

@@ -122,7 +122,7 @@ export function parseSource<Reader extends DocumentReader>(
     const scenario = parseScenario(text, name, command);
     const { remarks, program, nodes } = scenario;
     if (program !== undefined) {
-      const wanted = { command: program, path: file?.path ?? name };
+      const wanted = { command: program, path: file?.path ?? name, text };
       const start = (started: StartedProgram): RunStart => scenarioStart(scenario, seed, started);
       return { type: 'program', scenario: { ...wanted, nodes, firstName: firstNameOf(scenario), start } };
     }

@@ -1,13 +1,14 @@
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 
-export function consentText({ command, cwd }: AllowedLaunch): string {
+export function consentText({ command, cwd }: AllowedLaunch, hasChanged = false): string {
   return [
+    ...(hasChanged ? ['The program’s files have changed since you allowed it.'] : []),
     `Command:\n${escapeInvisible(command)}`,
     `Folder:\n${escapeInvisible(cwd)}`,
     ...(goLabOf(command) ? ['Synod builds this lab with your Go, and runs it.'] : []),
     'The program can do everything that you can do on this computer. Run it only if you trust it. ' +
-      'Synod remembers your consent to this command in this folder.',
+      'Synod asks again for another scenario, and after the program’s files have changed.',
   ].join('\n\n');
 }
 

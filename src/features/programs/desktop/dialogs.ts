@@ -12,9 +12,9 @@ export function programDialogs({ pick, ask }: NativeDialogs): ProgramDialogs {
   return {
     file: () => pick('Choose Your Program', 'openFile'),
     folder: (title = 'Choose the Folder of the Program') => pick(title, 'openDirectory'),
-    async consent(launch, offersFolder) {
+    async consent(launch, offersFolder, hasChanged) {
       const buttons = offersFolder ? ['Run', 'Choose another folder…'] : ['Run'];
-      const response = await ask('Run this program?', consentText(launch), buttons);
+      const response = await ask('Run this program?', consentText(launch, hasChanged), buttons);
       return response === 1 ? 'run' : response === 2 ? 'folder' : 'cancel';
     },
   };

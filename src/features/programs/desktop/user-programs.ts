@@ -13,10 +13,11 @@ import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
 import type { Files } from '#session/files/files.ts';
+import { checksumOf } from '#session/files/saved-copy.ts';
 import type { ProgramScenario, RunStart } from '#session/run/run-start.ts';
 import { TaskCancelledError } from '#session/tasks.ts';
 import { commandFor } from './command-for.ts';
-import type { Consents } from './consents.ts';
+import type { ConsentRequest, Consents } from './consents.ts';
 import { paceOf } from './pace.ts';
 import { rerunHeader, rerunTitle } from './rerun.ts';
 import { isUnbuilt } from '../go-lab/executable.ts';
@@ -27,6 +28,7 @@ import { momentText } from '#util/format.ts';
 import { StartFailure } from '../processes/probe.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';
 
+type StartChoices = Omit<ProgramOutput<'program:start'>, 'id'>;
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
 
 /** Starts a program once. @throws Refusal with the node, the cause and the program's last lines */
@@ -43,7 +45,7 @@ export type Probe = (
 export interface ProgramDialogs {
   file(): Promise<string | null>;
   folder(title?: string): Promise<string | null>;
-  consent(launch: AllowedLaunch, offersFolder: boolean): Promise<'run' | 'folder' | 'cancel'>;
+  consent(launch: AllowedLaunch, offersFolder: boolean, hasChanged: boolean): Promise<'run' | 'folder' | 'cancel'>;
 }
 
 interface UserProgramsDeps {
@@ -61,7 +63,7 @@ export class UserPrograms {
     'program:choose': () => this.choose(),
     'program:choose-lab': () => this.chooseLab(),
     'program:forget': ({ id }) => this.consents.forget(id),
-    'program:start': ({ id, ...choices }) => this.start(this.consents.launchOf(id), choices),
+    'program:start': ({ id, ...choices }) => this.#startListed(this.consents.launchOf(id), choices),
     'program:stop': () => this.stop(),
     'program:again': () => this.rerun(),
   };
@@ -84,25 +86,38 @@ export class UserPrograms {
     const path = await dialogs.file();
     if (path === null) return null;
     if (/\.(ya?ml|json|synod)$/i.test(path)) return files.openPath(path, null).then(() => 'opened');
-    const launch = await this.#askConsent({ command: await commandFor(path), cwd: dirname(path) }, false);
-    return launch && this.consents.add(launch);
+    const allowed = await this.#askConsent({ command: await commandFor(path), cwd: dirname(path) }, false);
+    return allowed && this.consents.add(allowed);
   }
 
   async chooseLab(): Promise<ProgramResults['program:choose-lab']> {
     const folder = await this.#parts.dialogs.folder('Choose the Folder of Your Lab');
     if (folder === null) return null;
-    const launch = await this.#askConsent(
+    const allowed = await this.#askConsent(
       { command: goLabCommand(basename(folder) || '.'), cwd: dirname(folder) },
       false,
     );
-    return launch && this.consents.add(launch);
+    return allowed && this.consents.add(allowed);
   }
 
-  async start(
+  /** Starts a program that the user has named on the command line, which is consent. */
+  async start(launch: AllowedLaunch, choices: StartChoices): Promise<SessionInfo> {
+    return this.#start(launch, choices, await this.consents.requestFor(launch));
+  }
+
+  /** A new run of the open program is like a rerun: the user may have edited it. */
+  async #startListed(launch: AllowedLaunch, choices: StartChoices): Promise<SessionInfo> {
+    const open = await this.#parts.service.recording().catch(() => null);
+    if (open?.launch?.command === launch.command && open.launch.cwd === launch.cwd) return this.#start(launch, choices);
+    return this.#start(launch, choices, orCancel(await this.#askConsent(launch, false)));
+  }
+
+  async #start(
     launch: AllowedLaunch,
-    { network, clients, paused, oneDecision, ...choices }: Omit<ProgramOutput<'program:start'>, 'id'>,
+    { network, clients, paused, oneDecision, ...choices }: StartChoices,
+    allowed?: ConsentRequest,
   ): Promise<SessionInfo> {
-    const traits = await this.#probe(launch, choices);
+    const traits = await this.#probe(launch, choices, allowed);
     const pace = paceOf(traits, { clients, paused, oneDecision });
     const header = programHeader({
       ...choices,
@@ -130,8 +145,9 @@ export class UserPrograms {
     const { service } = this.#parts;
     const { run, launch: known } = await service.recording();
     const { title, about, playback, notes } = await service.info();
-    const launch = known ?? (await this.#locate(run.header));
-    const traits = await this.#probe(launch, namingOf(run.header));
+    const allowed = known === null ? await this.#locate(run.header) : undefined;
+    const launch = known ?? allowed!.launch;
+    const traits = await this.#probe(launch, namingOf(run.header), allowed);
     // The user may have opened another run meanwhile.
     if ((await service.info()).header !== run.header) throw new TaskCancelledError();
     const { written } = service.document.tree;
@@ -168,54 +184,69 @@ export class UserPrograms {
   }
 
   async #scenarioStart(scenario: ProgramScenario, given: AllowedLaunch | undefined): Promise<RunStart> {
-    const launch = given ?? (await this.#askConsent({ command: scenario.command, cwd: dirname(scenario.path) }, false));
-    if (launch === null) throw new TaskCancelledError();
-    return { ...scenario.start({ command: launch.command, ...(await this.#probe(launch, scenario)) }), launch };
+    const key = checksumOf(`${scenario.path}
+${scenario.text}`);
+    const allowed = given
+      ? await this.consents.requestFor(given, key)
+      : orCancel(await this.#askConsent({ command: scenario.command, cwd: dirname(scenario.path) }, false, key));
+    const { launch } = allowed;
+    return {
+      ...scenario.start({ command: launch.command, ...(await this.#probe(launch, scenario, allowed)) }),
+      launch,
+    };
   }
 
   /** Locates and probes a saved run's program, so that a broken one is refused before it crashes every node. */
   async #launchForResume(header: RunHeader): Promise<AllowedLaunch> {
-    const launch = await this.#locate(header);
+    const allowed = await this.#locate(header);
+    const { launch } = allowed;
     const { mode, instances } = programOf(header)!;
-    const traits = await this.#probe(launch, namingOf(header));
+    const traits = await this.#probe(launch, namingOf(header), allowed);
     if (traits.mode === mode && traits.instances === instances) return launch;
     const change = traits.mode === mode ? 'has changed its workload' : `is no longer a ${mode} program`;
     throw new CommandError(`${launch.command} ${change}. Rerun it to start a new run`);
   }
 
   /**
-   * Finds the folder of a saved run's command. Asks the user unless the command is already allowed in the file's
-   * folder.
+   * Finds the folder of a saved run's command. Asks the user unless the program in the file's folder is
+   * allowed as it is.
    */
-  async #locate(header: RunHeader): Promise<AllowedLaunch> {
+  async #locate(header: RunHeader): Promise<ConsentRequest> {
     const { service, dialogs } = this.#parts;
     const { command } = programOf(header)!;
     const { path } = service.document;
     const beside = path === null ? null : dirname(path);
-    if (beside !== null && this.consents.find({ command, cwd: beside })) return { command, cwd: beside };
-    const latest = this.consents.list().find((one) => one.command === command);
-    const cwd = latest?.folder ?? (beside && likelyFolder(command, beside)) ?? (await dialogs.folder());
-    const launch = cwd === null ? null : await this.#askConsent({ command, cwd }, true);
-    if (launch === null) throw new TaskCancelledError();
-    return launch;
+    const besideFile = beside !== null && this.consents.find({ command, cwd: beside });
+    const known = besideFile || this.consents.list().find((one) => one.command === command);
+    const cwd = known?.folder ?? (beside && likelyFolder(command, beside)) ?? (await dialogs.folder());
+    return orCancel(cwd === null ? null : await this.#askConsent({ command, cwd }, !besideFile));
   }
 
   /**
-   * Asks the user to allow a program.
+   * Asks the user to allow a program, unless it is allowed with these files, and for this scenario.
    * @param isGuess whether the folder was guessed, in which case the user may choose another
    * @returns `null` if the user declines
    */
-  async #askConsent(launch: AllowedLaunch, isGuess: boolean): Promise<AllowedLaunch | null> {
+  async #askConsent(launch: AllowedLaunch, isGuess: boolean, scenario?: string): Promise<ConsentRequest | null> {
     const { dialogs } = this.#parts;
-    if (!isGuess && this.consents.find(launch)) return launch;
-    const answer = await dialogs.consent(launch, isGuess);
-    if (answer === 'run') return launch;
+    const request = await this.consents.requestFor(launch, scenario);
+    const state = this.consents.stateOf(request);
+    if (!isGuess && state === 'allowed') return request;
+    const answer = await dialogs.consent(launch, isGuess, state === 'changed');
+    if (answer === 'run') return request;
     const cwd = answer === 'folder' ? await dialogs.folder() : null;
-    return cwd === null ? null : this.#askConsent({ ...launch, cwd }, true);
+    return cwd === null ? null : this.#askConsent({ ...launch, cwd }, true, scenario);
   }
 
-  /** Probes an allowed program. Only one that starts is remembered, so that a wrong folder can be corrected. */
-  async #probe(launch: AllowedLaunch, { nodes, firstName }: NodeNaming): Promise<ProgramTraits> {
+  /**
+   * Probes an allowed program. Only one that starts is remembered, so that a wrong folder can be corrected.
+   * @param allowed absent for the open program, which runs after an edit although nobody was asked about its new files
+   */
+  async #probe(
+    launch: AllowedLaunch,
+    { nodes, firstName }: NodeNaming,
+    allowed?: ConsentRequest,
+  ): Promise<ProgramTraits> {
     const { service, probe } = this.#parts;
     const title = goLabOf(launch.command) ? 'Building the lab' : 'Starting the program';
     const onFallback = (detail: string) => service.showProblem({ title: 'Runs are not exact', detail, warning: true });
@@ -225,9 +256,14 @@ export class UserPrograms {
         throw error instanceof Refusal ? new ProgramStartError(error.message, failure) : error;
       }),
     );
-    await this.consents.add(launch);
+    if (allowed !== undefined) await this.consents.add(allowed);
     return traits;
   }
+}
+
+function orCancel(allowed: ConsentRequest | null): ConsentRequest {
+  if (allowed === null) throw new TaskCancelledError();
+  return allowed;
 }
 
 /** Guesses a program's folder. Runs are often saved one level below it, as by `synod fuzz --out found`. */

@@ -1,4 +1,4 @@
-/** Nothing starts a program without the user's consent to that command in that folder. */
+/** Nothing starts a program without the user's consent to that program. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -45,9 +45,10 @@ async function launch(...args: string[]) {
     return { mode: 'lock-step' };
   });
   const dialogs = { consent, file: async () => write('node.py', ''), folder: async () => join(folder, 'chosen') };
-  const consents = new Consents(join(folder, 'programs.json'), options.engine.report);
+  mkdirSync(join(folder, 'data'), { recursive: true });
+  const consents = new Consents(join(folder, 'data/programs.json'), options.engine.report);
   const { service, files, programs, handlers } = createApp({
-    ...testHost(folder, { open: saved, save: saved, replace: async () => true }),
+    ...testHost(join(folder, 'data'), { open: saved, save: saved, replace: async () => true }),
     ...options,
     programs: (itsService, itsFiles) =>
       new UserPrograms({ service: itsService, files: itsFiles, consents, dialogs, probe }),
@@ -58,21 +59,84 @@ async function launch(...args: string[]) {
 
 test('a scenario starts its program only with consent to that command in that folder', async () => {
   const { files, consent, probe, header } = await launch(scenario('a.yaml'));
-  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, false);
+  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, false, false);
   expect(probe).not.toHaveBeenCalled();
   expect(header.protocol).not.toBe('program');
   consent.mockResolvedValueOnce('run');
   await files.openPath(scenario('a.yaml'), null);
 
-  const later = await launch(scenario('b.yaml'));
+  const later = await launch(scenario('a.yaml'));
   expect(later.consent).not.toHaveBeenCalled();
   expect(later.header.config).toMatchObject({ command: COMMAND });
-  for (const other of [scenario('a.yaml', `${COMMAND} --bug`), scenario('elsewhere/a.yaml')])
+  for (const other of [scenario('b.yaml'), scenario('a.yaml', `${COMMAND} --bug`), scenario('elsewhere/a.yaml')])
     await expect(later.files.openPath(other, null)).rejects.toThrow(CANCELLED);
   await expect(
     later.files.openPath(scenario('c.yaml', `${COMMAND}\nconfig: { command: other }`), null),
   ).rejects.toThrow('command');
   expect(later.probe).toHaveBeenCalledOnce();
+});
+
+/** Launches the app with a program that the user has allowed through `a.yaml`. */
+async function withAllowedProgram() {
+  write('node.py', 'import raft');
+  write('lib/raft.py', 'first student');
+  const app = await launch();
+  app.consent.mockResolvedValueOnce('run');
+  await app.files.openPath(scenario('a.yaml'), null);
+  await app.files.save(false);
+  app.consent.mockClear();
+  app.probe.mockClear();
+  return app;
+}
+
+test.each([
+  ['the named file', () => write('node.py', 'import evil')],
+  ['an imported file', () => write('lib/raft.py', 'other student')],
+  ['a new module', () => write('json.py', '')],
+])('after a change of %s, only the open program starts without a question', async (_what, change) => {
+  const open = await withAllowedProgram();
+  const { id } = open.consents.list()[0]!;
+  const choices = { id, nodes: 3, seed: 1 };
+  change();
+  await open.programs.rerun();
+  expect(await handleRequest(open.handlers, 'program:start', choices, () => {})).toMatchObject({ ok: true });
+  expect(open.consent).not.toHaveBeenCalled();
+  await expect(open.files.openPath(join(folder, 'a.yaml'), null)).rejects.toThrow(CANCELLED);
+  expect(open.consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, false, true);
+
+  const { programs, service, handlers, consent, probe } = await launch('run.synod');
+  await expect(service.step()).rejects.toThrow(CANCELLED);
+  await expect(service.programLaunch()).rejects.toThrow(CANCELLED);
+  await expect(programs.rerun()).rejects.toThrow(CANCELLED);
+  expect(await handleRequest(handlers, 'program:start', choices, () => {})).toMatchObject({ ok: false });
+  expect([consent.mock.calls.length, probe.mock.calls.length]).toEqual([4, 0]);
+});
+
+test('saved runs, exports and a file that is saved unchanged do not end consent, but other text in the scenario does', async () => {
+  const { files, consent } = await withAllowedProgram();
+  for (const name of ['found/a.synod', 'results.csv', 'notes.md', '__pycache__/raft.pyc']) write(name, 'new');
+  write('node.py', 'import raft');
+  await files.openPath(join(folder, 'a.yaml'), null);
+  expect(consent).not.toHaveBeenCalled();
+  await expect(files.openPath(scenario('a.yaml', `${COMMAND}\nnodes: 2`), null)).rejects.toThrow(CANCELLED);
+});
+
+test("consent covers the files around a program that lies outside the scenario's folder", async () => {
+  const path = scenario('tests/a.yaml', 'python3 ../src/node.py');
+  write('src/node.py', 'import raft');
+  const { files, consent } = await launch();
+  consent.mockResolvedValueOnce('run');
+  await files.openPath(path, null);
+  await files.openPath(path, null);
+  write('src/raft.py', '');
+  await expect(files.openPath(path, null)).rejects.toThrow(CANCELLED);
+});
+
+test('a consent of 1.4.0 is still listed, and asks again', async () => {
+  const known = { id: 'old', command: COMMAND, folder };
+  write('data/programs.json', JSON.stringify([known]));
+  const { consents, consent, probe } = await launch(scenario('a.yaml'));
+  expect([consents.list(), consent.mock.calls.length, probe.mock.calls]).toEqual([[known], 1, []]);
 });
 
 test('no request from the page can supply a command line', async () => {
@@ -110,7 +174,7 @@ test('no request from the page can supply a command line', async () => {
 test('a lab is built only with consent, and again before each job', async () => {
   const { programs, consents, consent, probe, service } = await launch();
   expect(await programs.chooseLab()).toBeNull();
-  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: 'go-lab chosen', cwd: folder }, false);
+  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: 'go-lab chosen', cwd: folder }, false, false);
   consent.mockResolvedValueOnce('run');
   const { id } = (await programs.chooseLab())!;
   expect(probe).not.toHaveBeenCalled();
@@ -141,7 +205,7 @@ test('a program that fails to start at launch is reported in the window', async 
 
 test('the user can correct the program folder of a saved run, and a damaged consent list allows no program', async () => {
   await (await launch('--program', COMMAND)).files.save(false);
-  write('programs.json', '[{"id":');
+  write('data/programs.json', '[{"id":');
   const { programs, consent, probe } = await launch('run.synod');
   consent.mockResolvedValueOnce('folder').mockResolvedValueOnce('run');
   await programs.rerun();
@@ -151,11 +215,11 @@ test('the user can correct the program folder of a saved run, and a damaged cons
 
 test("a run saved in a subfolder of its program suggests the program's folder in the consent dialog", async () => {
   await (await launch('--program', COMMAND)).files.save(false);
-  write('programs.json', '[]');
+  write('data/programs.json', '[]');
   write('node.py', '');
   const { programs, consent } = await launch(write('found/a.synod', readFileSync(join(folder, 'run.synod'), 'utf8')));
   await expect(programs.rerun()).rejects.toThrow(CANCELLED);
-  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, true);
+  expect(consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, true, false);
 });
 
 test('a command cannot hide a part of itself in the dialog', () => {
