@@ -1,6 +1,5 @@
 /** Actions whose titles state a fact about the run: its seed, its exactness and its expectations. */
 import { Dices, ListChecks, Repeat } from '@lucide/vue';
-import { plural } from '#util/plural.ts';
 import type { Action, ActionContext } from './action.ts';
 
 /** Verification trails a playing run, so a lag of fewer events than this counts as caught up. */
@@ -14,17 +13,12 @@ export function exactnessOf({ run, timeline }: Pick<ActionContext, 'run' | 'time
   return checked > 0 && timeline.total - checked < LAG_EVENTS_MAX ? 'exact' : 'being checked';
 }
 
-export function expectationsText({ expectations }: ActionContext['timeline']): string {
-  const count = (wanted: string): number => expectations.filter(({ state }) => state === wanted).length;
+export function expectationsText({ expectations, conclusion }: ActionContext['timeline']): string {
   if (expectations.length === 0) return 'none';
-  if (count('broken') > 0) return `${count('broken')} broken`;
-  const unknown = count('not-evaluated');
-  const warned = expectations.filter(({ warning }) => warning !== undefined).length;
-  return [
-    `${count('met')} of ${expectations.length} met`,
-    ...(unknown > 0 ? [`${unknown} not evaluated`] : []),
-    ...(warned > 0 ? [plural(warned, 'warning')] : []),
-  ].join(', ');
+  const broken = expectations.filter(({ state }) => state === 'broken').length;
+  if (broken > 0) return `${broken} broken`;
+  const met = expectations.filter(({ state, warning }) => state === 'met' && warning === undefined).length;
+  return `${conclusion.state === 'incomplete' ? 'incomplete, ' : ''}${met} of ${expectations.length} met`;
 }
 
 export const statusActions: readonly Action[] = [

@@ -11,16 +11,14 @@ const timeline = useTimeline();
 const run = useRun();
 const ui = useUi();
 const isInexact = computed(() => exactnessOf({ run, timeline }) === 'not exact');
-const states = computed(() => timeline.expectations.map(({ state }) => state));
-const isWarned = computed(() => timeline.expectations.some(({ warning }) => warning !== undefined));
 </script>
 
 <template>
   <button
-    v-if="states.includes('broken') || states.includes('not-evaluated') || isWarned"
+    v-if="timeline.conclusion.state !== 'passed'"
     type="button"
     class="bar-chip"
-    :class="{ alarm: states.includes('broken') }"
+    :class="{ alarm: timeline.conclusion.state === 'failed' }"
     :aria-label="`Expectations: ${expectationsText(timeline)}`"
     @click="ui.showChecksPart('Expectations')"
   >

@@ -12,6 +12,7 @@ import UiEmpty from '../../components/UiEmpty.vue';
 import WithheldNote from '../../components/WithheldNote.vue';
 import { scrollToShow } from '../../lib/embedded.ts';
 import { useChecks, type CheckState } from '../../stores/checks.ts';
+import { useLinearizability } from '../../stores/linearizability.ts';
 import { useRun } from '../../stores/run.ts';
 import { useTimeline } from '../../stores/time/timeline.ts';
 import { useUi } from '../../stores/ui.ts';
@@ -31,6 +32,7 @@ const labels: Readonly<Record<CheckGroup, { readonly title: string; readonly mea
 const checks = useChecks();
 const run = useRun();
 const timeline = useTimeline();
+const history = useLinearizability();
 const ui = useUi();
 const panel = useTemplateRef<HTMLElement>('panel');
 /** The checks that a program's reports have allowed; `null` for a built-in protocol. */
@@ -63,13 +65,18 @@ const sections = computed(() => {
   return [violated, ...groups].filter((section) => section.checks.length > 0);
 });
 const later = computed(() => checks.states.filter(({ now, known }) => now.length === 0 && known.length > 0).length);
+/** A wrong reply is a violation too, although no event reports it. */
+const hasWrongReply = computed(() => history.judged?.verdict.type === 'violation');
+const isViolated = computed(() => checks.violated > 0 || hasWrongReply.value);
 const summary = computed(() => {
+  if (checks.violated === 0 && hasWrongReply.value) return 'A client got a wrong reply';
   const rest = notRun.value.length === 0 ? '' : `, ${notRun.value.length} not run`;
   if (checks.violated > 0)
     return `${checks.violated}${rest ? '' : ` of ${total.value}`} ${rest && checks.violated === 1 ? 'check' : 'checks'} ${checks.violated === 1 ? 'is' : 'are'} violated${rest}`;
   return total.value === 1 ? `1 check holds${rest}` : `${rest ? '' : 'All '}${total.value} checks hold${rest}`;
 });
 const aside = computed(() => {
+  if (checks.violated === 0 && hasWrongReply.value) return 'The checks below hold. History shows the reply.';
   if (later.value > 0) {
     const more = checks.violated > 0 ? ' more' : '';
     return `At this moment. Later in this run ${later.value === 1 ? `one${more} is` : `${later.value}${more} are`} violated.`;
@@ -108,8 +115,8 @@ watchPostEffect(() => {
     />
     <UiEmpty v-else-if="total === 0" title="No checks yet" text="The checks of a run appear here when it starts." />
     <template v-else>
-      <header class="figure" :class="{ violated: checks.violated > 0 }">
-        <component :is="checks.violated > 0 ? ShieldAlert : ShieldCheck" class="shield" aria-hidden="true" />
+      <header class="figure" :class="{ violated: isViolated }">
+        <component :is="isViolated ? ShieldAlert : ShieldCheck" class="shield" aria-hidden="true" />
         <div>
           <h2>{{ summary }}</h2>
           <p>{{ aside }}</p>
@@ -139,6 +146,7 @@ watchPostEffect(() => {
     </template>
     <section v-if="!run.withholds && timeline.expectations.length > 0" class="part" aria-label="Expectations">
       <h2 class="semibold">Expectations: {{ expectationsText(timeline) }}</h2>
+      <p v-if="timeline.conclusion.state === 'incomplete'" class="note wrap-anywhere">{{ timeline.conclusion.text }}</p>
       <ExpectationList />
     </section>
     <ReplaySection class="part" />

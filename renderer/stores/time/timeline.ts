@@ -9,6 +9,8 @@ import { mainMessages } from '#entry/window/contract.ts';
 import { STRETCH_EVENTS } from '#cluster/events/overview.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
+import { brokenIn, gapsIn } from '#scenario/judge/expectation-findings.ts';
+import { decide } from '#scenario/judge/verdict.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
 import { hostHas } from '../../lib/host.ts';
@@ -54,6 +56,14 @@ export const useTimeline = defineStore('timeline', () => {
         ? { text: one.text, since: one.since, state: 'open', why: '', ...(one.rule && { rule: one.rule }) }
         : one,
     );
+  });
+  const missed = shallowRef<readonly string[]>([]);
+  /** The verdict on the expectations that are decided by the shown moment. */
+  const conclusion = computed(() => {
+    const decided = expectations.value.filter(({ state }) => state !== 'open');
+    const isOver = decided.length > 0 && decided.length === expectations.value.length;
+    const gaps = gapsIn(decided, isOver ? missed.value : []);
+    return decide({ failures: brokenIn(decided), gaps }, {}, 'every expectation is met', null);
   });
   /** The event count at which each conditional command of the script ran. */
   const conditioned = shallowRef<readonly number[]>([]);
@@ -107,7 +117,7 @@ export const useTimeline = defineStore('timeline', () => {
       incident.value = null;
       scale.clear();
       exactness.value = unknown;
-      judged.value = conditioned.value = [];
+      judged.value = missed.value = conditioned.value = [];
       const waiting = early.filter((news) => news.run === now);
       early = early.filter((news) => news.run > (now ?? -1));
       waiting.forEach(onTimelineUpdate);
@@ -165,6 +175,7 @@ export const useTimeline = defineStore('timeline', () => {
     }
     if (told.state !== state || told.checked !== checked || told.divergence !== divergence) exactness.value = told;
     if (JSON.stringify(news.expectations) !== JSON.stringify(judged.value)) judged.value = news.expectations;
+    if ((news.missed ?? []).join() !== missed.value.join()) missed.value = news.missed ?? [];
     if (news.conditioned.join() !== conditioned.value.join()) conditioned.value = news.conditioned;
     // While the run plays, the timeline is redrawn with its frames anyway.
     if (news.reset || news.marks.length > 0 || !run.playing) version.value++;
@@ -363,6 +374,7 @@ export const useTimeline = defineStore('timeline', () => {
     ),
     exactness,
     expectations,
+    conclusion,
     conditioned,
     replayed,
     total,

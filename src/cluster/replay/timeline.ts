@@ -98,6 +98,8 @@ export interface TimelineUpdate {
   readonly reset: boolean;
   readonly exactness: Exactness;
   readonly expectations: readonly DatedExpectation[];
+  /** The commands of an ended scenario that did not do their work, if there are any. */
+  readonly missed?: readonly string[];
   /** The `seq` at which each conditional command ran or was refused. */
   readonly conditioned: readonly number[];
 }

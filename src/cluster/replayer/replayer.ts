@@ -39,6 +39,8 @@ export interface ExpectationEvaluator {
   /** Signals that all events before `at` (µs) have been passed. */
   end(at: number): void;
   dated(): readonly DatedExpectation[];
+  /** Once the scenario has ended: a clause for each of its commands that did not do its work. */
+  missed(scheduler: InlineCluster['scheduler']): readonly string[];
   /** Returns cloneable state for a checkpoint. */
   save(): unknown;
 }
@@ -243,7 +245,8 @@ export class Replayer {
     const { conditioned, difference } = this.facts.update(head.scheduler);
     const state = this.exactness(head.scheduler.header);
     const expectations = withNames(world.names, () => watch?.dated() ?? []);
-    const brief = JSON.stringify([checked, total, state, marks.length, seq, expectations, conditioned]);
+    const missed = withNames(world.names, () => watch?.missed(head.scheduler) ?? []);
+    const brief = JSON.stringify([checked, total, state, marks.length, seq, expectations, missed, conditioned]);
     if (!this.reset && brief === this.lastUpdateKey) return null;
     const news: RawTimelineUpdate = {
       run: number,
@@ -254,6 +257,7 @@ export class Replayer {
       reset: this.reset,
       exactness: { state, checked, divergence, ...(difference && { difference }) },
       expectations,
+      ...(missed.length > 0 && { missed }),
       conditioned,
     };
     this.lastUpdateKey = brief;

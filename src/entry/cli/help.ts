@@ -13,10 +13,10 @@ type Row = readonly [name: string, text: string];
 
 const COLUMNS = 80;
 const FIRST_LESSON = 'lesson-0';
-const EXIT_CODES = `Exit codes: 0 success, or a run was interrupted; 1 an internal or system error;
+const EXIT_CODES = `Exit codes: 0 passed; 1 an internal or system error;
 2 the command line or a file is wrong; 4 the replay differs from the saved run;
 5 an expectation is broken; 6 a check found an unexpected violation;
-7 a check gave up or was not made; 8 your program failed;
+7 incomplete: the last line says what was not judged; 8 your program failed;
 130 interrupted before the end.`;
 
 const paragraph = (text: string, indent = 0): string => wrap(text, indent, COLUMNS).join('\n');

@@ -15,9 +15,12 @@ export function warningsOf({ text, state, why, warning }: ExpectationState): str
   return warning === undefined ? [] : [`"${text}" ${warning}`];
 }
 
-export function gapsIn(states: readonly ExpectationState[]): Gap[] {
-  return states.flatMap((one) => {
+/** @param missed a clause for each command that did not do its work. They matter only to a file with expectations */
+export function gapsIn(states: readonly ExpectationState[], missed: readonly string[] = []): Gap[] {
+  const unjudged = states.flatMap((one) => {
     const requirement = one.state === 'met' ? 'requireEvidence' : 'requireComplete';
     return one.state === 'broken' ? [] : warningsOf(one).map((text): Gap => ({ text, requirement }));
   });
+  const unrun = states.length === 0 ? [] : missed.map((text): Gap => ({ text, requirement: 'requireCommands' }));
+  return [...unjudged, ...unrun];
 }

@@ -100,15 +100,13 @@ export class RunJudge {
     const states = this.expectations.states();
     const history = this.#hasClients ? this.history.verdict() : null;
     const failures = brokenIn(states);
-    const gaps = gapsIn(states);
+    const gaps = gapsIn(states, missed);
     if (violations.length > 0 && !this.expectsViolation)
       failures.push({ kind: 'violation', text: `${violations[0]!.check} was violated` });
     if (history?.verdict === 'violation' && !this.#expectedDamage.covers(this.history))
       failures.push({ kind: 'violation', text: history.why });
     if (history?.verdict === 'unknown' && !this.expectations.tellsHistory('unknown'))
       gaps.push({ text: `what clients saw was not checked: ${history.why}`, requirement: 'requireComplete' });
-    // Expectations are written for the run that all the commands make.
-    if (states.length > 0) gaps.push(...missed.map((text): Gap => ({ text, requirement: 'requireCommands' })));
     return { failures, gaps };
   }
 }

@@ -6,6 +6,7 @@ import { namedText } from '#protocols/kit/named-text.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import { timeText } from '#util/format.ts';
 import type { UnrunCommands } from '../waiting.ts';
+import { MissedCommands } from './missed-commands.ts';
 
 const GOAL_NOT_JUDGED = 'The goal of this challenge was not judged. To grade a saved run, use synod grade';
 
@@ -16,27 +17,25 @@ export class ScriptWarnings {
   /** The unanswered requests that commands made. */
   readonly #asked = new Set<number>();
   readonly #refusals: string[] = [];
-  /** Those that ask a node for what it cannot do, unlike an operation that is answered with an error. */
-  readonly #unfit: string[] = [];
+  readonly #missed = new MissedCommands();
 
   constructor(header: RunHeader) {
     this.#header = header;
   }
 
   take(event: RunEvent, record: StepHistory): void {
+    this.#missed.take(event);
     if (event.type === 'request' && event.client === 'you') this.#asked.add(event.request);
     if (event.type !== 'reply' || !this.#asked.delete(event.request)) return;
-    const { outcome, text, data } = event.reply;
+    const { outcome, text } = event.reply;
     if (outcome !== 'refused' && outcome !== 'retry') return;
     const warning = `A request to ${nameOf(event.node)} had no effect, at ${placeText(record, afterEvent(event), timeText)}: ${namedText(text)}`;
     if (this.#refusals.length < REFUSALS_MAX) this.#refusals.push(warning);
-    if (outcome === 'refused' && data === undefined && this.#unfit.length < REFUSALS_MAX) this.#unfit.push(warning);
   }
 
   /** Returns a clause for each command that did not do its work. */
   missed(unrun: UnrunCommands | undefined): string[] {
-    if (unrun === undefined) return [];
-    return [...unrun.skipped, ...unrun.conditional, ...unrun.timed, ...unrun.crashes, ...this.#unfit];
+    return this.#missed.list(unrun);
   }
 
   /** Leaves out the conditional commands, for which a summary has lines of their own. */

@@ -76,20 +76,20 @@ export function decide(
     text,
   });
   const [worst] = FAILURE_KINDS.flatMap((kind) => failures.filter((failure) => failure.kind === kind));
-  if (worst !== undefined) return conclusion('failed', `Failed: ${clauseOf(worst.text)}.`, worst.kind);
-  if (open.length > 0 && interrupted) return conclusion('interrupted', `Interrupted: ${joined(missing)}.`);
+  if (worst !== undefined) return conclusion('failed', `Failed: ${joined([worst.text])}`, worst.kind);
+  if (open.length > 0 && interrupted) return conclusion('interrupted', `Interrupted: ${joined(missing)}`);
   if (open.length > 0) {
     const needed = [...new Set(open.map(({ requirement }) => requirement))];
     const options = spell && needed.every((one) => one !== undefined) ? needed.map(spell) : [];
     const way = options.length > 0 ? ` To accept that, give ${options.join(' and ')}.` : '';
-    return conclusion('incomplete', `Incomplete: ${joined(missing)}.${way}`);
+    return conclusion('incomplete', `Incomplete: ${joined(missing)}${way}`);
   }
   // The user has accepted these by name.
   const others = warnings.filter((warning) => !accepted.includes(warning));
   if (demands.strict && others.length > 0) {
-    return conclusion('incomplete', `Incomplete: --strict accepts no warning. ${joined(others)}.`);
+    return conclusion('incomplete', `Incomplete: --strict accepts no warning. ${joined(others)}`);
   }
-  return conclusion('passed', `Passed: ${passed}.${accepted.length > 0 ? ` Accepted: ${joined(accepted)}.` : ''}`);
+  return conclusion('passed', `Passed: ${passed}.${accepted.length > 0 ? ` Accepted: ${joined(accepted)}` : ''}`);
 }
 
 /** Joins the findings of a result's parts. */
@@ -113,7 +113,9 @@ function textsOf(gaps: readonly Gap[]): string[] {
 
 const clauseOf = (text: string): string => text.replaceAll(/\s*\n\s*/g, ' ').replace(/\.$/, '');
 
+/** Joins clauses, and ends the sentence. */
 function joined(clauses: readonly string[]): string {
   const others = clauses.length - NAMED_MAX;
-  return [...clauses.slice(0, NAMED_MAX).map(clauseOf), ...(others > 0 ? [`and ${others} more`] : [])].join('; ');
+  const text = [...clauses.slice(0, NAMED_MAX).map(clauseOf), ...(others > 0 ? [`and ${others} more`] : [])].join('; ');
+  return text.endsWith('?') ? text : `${text}.`;
 }

@@ -384,6 +384,7 @@ const timelineShape = z.object({
   expectations: z.array(
     z.object({ text: z.string(), state: z.enum(['open', 'met', 'broken', 'not-evaluated']), why: z.string() }),
   ),
+  missed: z.array(z.string()).optional(),
   conditioned: z.array(z.int().min(0)),
 });
 

@@ -130,6 +130,5 @@ it.each<Case>([
   ['never Linearizability violated', null, { ...raft, protocol: 'multipaxos', config: { load: { sessions: 0 } } }],
   ['never IdsUnique violated', 'no operation was answered', silent],
   ['never two values', 'servers crashed', { ...raft, commands: [[1, 3].map((node) => ({ type: 'crash', node }))] }],
-  ['never a check violated', 'is not linearizable', stale],
   ['Linearizability violated', null, stale],
 ])('"%s" is judged alike everywhere: %s', SLOW, judgeEverywhere);

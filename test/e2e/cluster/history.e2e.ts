@@ -69,7 +69,7 @@ test('the window says which command never ran, and which operation was not judge
   await expect(page.getByText(/line 1: expect\[0\] tests nothing/)).toBeVisible();
   await app.advance(9);
   await expect(page.getByText(/"restart n1" .* never ran: .* before the condition was armed/)).toBeVisible();
-  await page.getByRole('button', { name: 'Expectations: 1 of 1 met, 1 warning' }).click();
+  await page.getByRole('button', { name: 'Expectations: incomplete, 0 of 1 met' }).click();
   await expect(page.getByRole('region', { name: 'Expectations' })).toContainText('nobody proposes "redd"');
   const operations = [
     { client: 'a', operation: 'put x = 1', result: 'done', invoked: 1, returned: 2 },

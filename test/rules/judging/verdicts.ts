@@ -236,22 +236,16 @@ export const verdicts: RuleTable = {
   ],
   'src/session/terminal/program/outcome.ts': [
     {
-      rule: '--require-service fails a run that stops serving',
-      edit: [
-        '{ ...outcome, ...lackOfService(this.#history.evidence().calls, this.#trail, this.#end) }',
-        '{ ...outcome }',
-      ],
-      test: [
-        'unit/session/terminal/program/outcome.test.ts',
-        'the demands for service and recovery fail a linearizable run that has stopped serving',
-      ],
+      rule: 'a run that stops serving is no pass',
+      edit: ["verdict.state === 'passed' && !isTrace", 'false'],
+      test: ['unit/session/terminal/program/outcome.test.ts', 'a linearizable run that has stopped serving is no pass'],
     },
     {
       rule: '--require-recovery fails a run without writes',
       edit: ['return why === null ||', 'return true ||'],
       test: [
         'unit/session/terminal/program/outcome.test.ts',
-        'the demands for service and recovery fail a linearizable run that has stopped serving',
+        'the demand for recovery fails a run without a write after its last fault',
       ],
     },
     {
@@ -316,66 +310,79 @@ export const verdicts: RuleTable = {
       ],
     },
   ],
-  'src/session/terminal/run/conclude.ts': [
+  'src/scenario/judge/run-judge.ts': [
     {
-      rule: 'a violation gives a run exit code 6',
-      edit: ['report.violated || verdict', 'verdict'],
-      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
-    },
-    {
-      rule: 'a wrong reply gives a run exit code 6',
-      edit: ["|| verdict === 'violation'", ''],
+      rule: 'a violation fails a run',
+      edit: ['violations.length > 0 &&', 'false &&'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
       rule: 'an expected violation does not fail a run',
-      edit: ['&& !report.violationExpected', ''],
+      edit: ['&& !this.expectsViolation', ''],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
-      rule: 'a failed process gives a run exit code 8',
-      edit: ['if (failures.length > 0)', 'if (false)'],
+      rule: 'a wrong reply fails a run',
+      edit: ["history?.verdict === 'violation' &&", 'false &&'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
+    },
+  ],
+  'src/scenario/judge/expectation-findings.ts': [
+    {
+      rule: 'a broken expectation fails a run',
+      edit: ["state === 'broken' ? {", 'false ? {'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
-      rule: 'different answers give a run exit code 4',
-      edit: ["if (exactness?.state === 'differs')", 'if (false)'],
-      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
+      rule: 'an expectation without a verdict or evidence is a gap',
+      edit: ['[...unjudged, ...unrun]', 'unrun'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s is incomplete, and only %s accepts that'],
     },
     {
-      rule: 'a broken expectation gives a run exit code 5',
-      edit: ['if (report.broken)', 'if (false)'],
-      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
+      rule: 'a command that never ran is a gap',
+      edit: ['[...unjudged, ...unrun]', 'unjudged'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s is incomplete, and only %s accepts that'],
     },
     {
-      rule: 'an unevaluated expectation gives a run exit code 7',
-      edit: ['report.unevaluated ||', ''],
+      rule: 'commands matter only to a file with expectations',
+      edit: ['states.length === 0 ?', 'false ?'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
+  ],
+  'src/scenario/judge/verdict.ts': [
     {
-      rule: 'no success gives a run exit code 7',
-      edit: ["verdict === 'unanswered' ||", ''],
-      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
-    },
-    {
-      rule: 'an undecided history gives a run exit code 7',
-      edit: ["|| verdict === 'unknown'", ''],
-      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
+      rule: 'a gap keeps a result from passing',
+      edit: ['if (open.length > 0) {', 'if (false) {'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s is incomplete, and only %s accepts that'],
     },
     {
       rule: '--strict fails a run with a warning',
-      edit: ['return strict ?', 'return false ?'],
+      edit: ['demands.strict &&', 'false &&'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a warning fails a run only under --strict'],
     },
+  ],
+  'src/session/terminal/program/findings.ts': [
     {
-      rule: '--require-service applies to a run',
-      edit: ['required.requireService ?', 'false ?'],
-      test: ['unit/session/terminal/run/conclude.test.ts', '%s replaces the verdict of a run'],
+      rule: 'a failed process fails a run',
+      edit: ['if (failures.length > 0)', 'if (false)'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a program with %s has its finding'],
     },
     {
+      rule: 'different answers fail a run',
+      edit: ["if (exactness.state === 'differs')", 'if (false)'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a program with %s has its finding'],
+    },
+    {
+      rule: 'a program that decides values owes labels',
+      edit: [", ...ruleGaps(checked, sort, 'run')", ''],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'a program with %s has its finding'],
+    },
+  ],
+  'src/session/terminal/run/conclude.ts': [
+    {
       rule: '--require-recovery applies to a run',
-      edit: ['required.requireRecovery ?', 'false ?'],
-      test: ['unit/session/terminal/run/conclude.test.ts', '%s replaces the verdict of a run'],
+      edit: ['judged && requireRecovery ?', 'false ?'],
+      test: ['unit/session/terminal/run/conclude.test.ts', 'requireRecovery replaces the verdict of a run'],
     },
   ],
   'src/features/fuzz/cli/test/stages.ts': [

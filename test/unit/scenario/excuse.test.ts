@@ -33,14 +33,14 @@ const hurry = parse(libraryText('broken-hurry')) as object;
 
 it.each<[string, boolean, object]>([
   ['EntriesDurable violated', false, stale(['n2'])],
-  ['a check violated', false, stale(['n2'])],
+  ['a check violated', true, stale(['n2'])],
   ['two values', false, stale(['n1', 'n2'])],
   ['Linearizability violated', true, stale(['n2'])],
   ['OnceInEffect violated', true, hurry],
   ['a check violated', true, hurry],
 ])('expecting "%s" excuses a wrong reply only if it explains it: %s', async (text, isExcused, fields) => {
   expect(await runScenario({ ...fields, expect: [text] })).toMatchObject({
-    exitCode: 0,
+    exitCode: isExcused ? 0 : 6,
     linearizability: 'violation',
     warnings: isExcused ? [] : [NOT_LINEARIZABLE],
   });

@@ -104,8 +104,9 @@ config: { load: { sessions: 0 } }
 commands: [{ when: a node leads, type: request, node: c1, request: { type: operate, operation: put x = 3 } }]
 until: 25 s
 expect: ${JSON.stringify([...met, 'never "put x = 3" chosen'])}`;
-    const verdicts = printed(scenario(protocol, rest), engine).match(/(?<=expected .*: )(?:met|BROKEN)/g);
-    expect(verdicts).toEqual([...met.map(() => 'met'), 'BROKEN']);
+    const verdicts = printed(scenario(protocol, rest), engine).match(/(?<=expected .*: )(?:met|NOT TESTED|BROKEN)/g);
+    // No client asks for the operations that the two `never`s name.
+    expect(verdicts).toEqual([...met.map((text) => (text.startsWith('never') ? 'NOT TESTED' : 'met')), 'BROKEN']);
   });
 });
 
@@ -142,7 +143,7 @@ it('a limit whose window outlasts the run is met with a warning', () => {
 commands: [{ at: 0 s, type: propose, node: n1 }, { at: 9999 ms, type: crash, node: n3 }]
 until: 10 s
 expect: [never n2 leads within 10 s, never n2 leads within 30 s after n3 crashes]`;
-  expect(printed(scenario('paxos', rest)).match(/".*" was watched.*/g)).toEqual([
+  expect(printed(scenario('paxos', rest)).match(/(?<=warning +)".*" was watched.*/g)).toEqual([
     '"never n2 leads within 30 s after n3 crashes" was watched for only 1 ms, because the run ends at 10 s',
   ]);
 });

@@ -1,6 +1,5 @@
-import { LIVENESS, RECOVERY } from '../checks.ts';
+import { RECOVERY } from '../checks.ts';
 import { programOf } from '#protocols/program/config.ts';
-import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { shellWord } from '#util/shell-word.ts';
 import type { SavedFinding } from './finding-files.ts';
 
@@ -12,12 +11,7 @@ export function followUpOf(
   const word = (text: string) => shellWord(text, process.platform === 'win32');
   const { command } = programOf(finding.run.header)!;
   const program = `--program ${word(command)}`;
-  // Without clients, `synod run` demands a decision anyway. Only a lab must be told to demand a leader.
-  const isAboutService =
-    finding.run.header.clients === 0 ? goLabOf(command) !== null : finding.violation.check === LIVENESS;
-  const demand =
-    finding.violation.check === RECOVERY ? ' --require-recovery' : isAboutService ? ' --require-service' : '';
-  const options = `--only checks${demand}`;
+  const options = `--only checks${finding.violation.check === RECOVERY ? ' --require-recovery' : ''}`;
   return {
     watch: file && `${synod} app ${word(file)} ${program}`,
     repeat: scenario && `${synod} run ${word(scenario)} ${program} ${options}`,

@@ -176,18 +176,22 @@ export class ProgramJudge {
   }
 }
 
-export function outcomeLines({
-  verdict,
-  text,
-  contradiction,
-  explanation,
-  operations,
-  exactness,
-  failures,
-  warnings,
-  started,
-  stderr,
-}: ProgramOutcome): string[] {
+/** @param hasPassed whether the whole run has, of which `verdict` covers only a part */
+export function outcomeLines(
+  {
+    verdict,
+    text,
+    contradiction,
+    explanation,
+    operations,
+    exactness,
+    failures,
+    warnings,
+    started,
+    stderr,
+  }: ProgramOutcome,
+  hasPassed: boolean,
+): string[] {
   const { failed, unknown } = operations;
   const why = explanation.join('\n') || contradiction;
   return [
@@ -197,7 +201,7 @@ export function outcomeLines({
     ),
     ...(stderr.length > 0 ? labelled('stderr', ['The last lines; --stderr - prints all.', ...stderr].join('\n')) : []),
     ...labelled('program', started ? exactnessText(exactness) : 'did not start'),
-    ...labelled('history', text),
+    ...labelled(verdict === 'passed' && !hasPassed ? 'history' : 'verdict', text),
     ...(failed + unknown > 0 ? labelled('', `The others: ${failed} refused, ${unknown} with an unknown outcome.`) : []),
     ...(why ? labelled(contradiction === null && verdict !== 'unanswered' ? 'warning' : '', why) : []),
   ];

@@ -291,7 +291,7 @@ export class RunReport {
     const conclusion = decide(this.findings(ending), demands, passed, spell);
     if (json) this.#object(this.summary(ending, conclusion));
     else {
-      this.#textSummary(ending);
+      this.#textSummary(ending, conclusion.state === 'passed');
       this.#options.write(textOf(['', conclusion.text]));
     }
     return conclusion;
@@ -361,7 +361,7 @@ export class RunReport {
     };
   }
 
-  #textSummary(ending: RunEnding): void {
+  #textSummary(ending: RunEnding, hasPassed: boolean): void {
     const { counters } = this.#world;
     const { program } = ending;
     // A store's log entries are opaque and would bury the verdict, so only conflicts are printed.
@@ -434,7 +434,7 @@ export class RunReport {
     if (ending.exact !== undefined)
       this.#line(`  ${program ? 'replay   matches the file:' : 'exact   '} ${exactText(ending.exact)}`);
     if (ending.divergence != null) this.#line(`           ${ending.divergence.text}`);
-    for (const line of program ? outcomeLines(program) : []) this.#line(line);
+    for (const line of program ? outcomeLines(program, hasPassed) : []) this.#line(line);
     if (ending.file !== undefined) this.#line(`  saved    ${ending.file}`, false);
     if (ending.at > 0) this.#options.write(textOf(['', ...this.#account.table(ending.at)]));
   }

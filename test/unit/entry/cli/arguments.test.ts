@@ -6,6 +6,14 @@ import { helpText, readArguments } from '#entry/cli/arguments.ts';
 import * as codes from '#session/launch/exit-codes.ts';
 import { commandNames } from '#session/launch/command-names.ts';
 
+const required = {
+  requireComplete: true,
+  requireEvidence: true,
+  requireCommands: true,
+  requireService: true,
+  requireLabels: true,
+};
+
 const usual = {
   type: 'run',
   file: null,
@@ -29,12 +37,13 @@ const usual = {
   program: null,
   firstName: null,
   stderr: null,
-  requireService: false,
+  ...required,
   strict: false,
   requireRecovery: false,
 };
 
 const usualReplay = {
+  ...required,
   type: 'replay',
   overwrite: false,
   branch: null,
@@ -156,7 +165,7 @@ test.each([
 ])('%s means %s', (typed, clean) => expect(readArguments(typed.split(' '))).toEqual(readArguments(clean.split(' '))));
 
 test('the help lists every exit code, and the launcher knows every command', () => {
-  for (const code of Object.values(codes)) expect(helpText()).toMatch(RegExp(`\\s${code} `));
+  for (const code of Object.values(codes).filter(Number.isInteger)) expect(helpText()).toMatch(RegExp(`\\s${code} `));
   expect([...commandNames, 'app'].sort()).toEqual([...commands.map(({ name }) => name), 'help'].sort());
 });
 

@@ -69,14 +69,14 @@ it('checkHistory saves a picture, but not over its input', async () => {
 
 it('the types have every option of the command line', () => {
   const declared = (type: string, { options }: { options: object }, ...without: string[]) => {
-    const names = Object.keys(options).filter((name) => ![...without, 'json'].includes(name));
+    const names = Object.keys(options).filter((name) => ![...without, 'json'].includes(name) && !options[name].negates);
     return `export const a${type}: (keyof types.${type})[] = ${JSON.stringify(names)};`;
   };
   const lines = [
     "import type * as types from './index.cjs';",
     "export const start: [types.Source, types.ClusterOptions] = ['duel', { seed: 1 }];",
     declared('RunOptions', runCommand),
-    declared('HistoryOptions', checkCommand, 'noRequireComplete'),
+    declared('HistoryOptions', checkCommand),
     declared('TestOptions', testCommand, 'program', 'goLab'),
   ];
   expect(typeErrors(lines.join('\n'))).toEqual([]);

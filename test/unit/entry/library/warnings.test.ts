@@ -44,7 +44,7 @@ it.each<[string, object, string | null]>([
 ])('with %s, the library and the command line warn alike', async (_, fields, warning) => {
   const file = join(folder, 'a.json');
   writeFileSync(file, JSON.stringify({ ...base, ...fields }));
-  const { exitCode, warnings } = await runScenario(file);
+  const { exitCode, warnings } = await runScenario(file, { requireEvidence: false });
   expect([exitCode, warnings]).toEqual([0, warning === null ? [] : [expect.stringContaining(warning)]]);
   const { code, output } = await inProcess('run', file, '--strict');
   expect(jsonLines(output).at(-1)!.warnings).toEqual(warnings);

@@ -79,7 +79,9 @@ describe('synod export', () => {
   });
 
   it('synod export writes the same events as replay --json', SLOW, async () => {
-    const lines = (await printed(() => replay(replayCommand.read([file, '--json'])))).split('\n');
+    const lines = (await printed(() => replay(replayCommand.read([file, '--json', '--no-require-complete'])))).split(
+      '\n',
+    );
     expect(await exported('--format', 'jsonl')).toBe(`${lines.slice(1, -2).join('\n')}\n`);
   });
 

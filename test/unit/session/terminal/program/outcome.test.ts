@@ -5,7 +5,7 @@ import type { RunEvent } from '#cluster/events/events.ts';
 import { ProgramJudge } from '#session/terminal/program/outcome.ts';
 import { programRun, proxyTo, type MemoryProgram } from '#test/support/programs/memory-programs.ts';
 import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
-import { NOT_LINEARIZABLE, RunJudge } from '#scenario/judge/run-judge.ts';
+import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { readExpectation } from '#scenario/expectations/expectations.ts';
 import { expectedOf } from '#scenario/expectations/expect.ts';
 import { protocolOf } from '#protocols/kits.ts';
@@ -30,12 +30,17 @@ it('an undecided history is no pass', () => {
   expect(programVerdict({ ...history.evidence(), verdict: { type: 'unknown' } }).state).toBe('unknown');
 });
 
-it('the demands for service and recovery fail a linearizable run that has stopped serving', () => {
-  const { judge, outcome } = judged((io, init) => {
+it('a linearizable run that has stopped serving is no pass', () => {
+  const { outcome } = judged((io, init) => {
     const handle = proxyTo('lin-kv')(io, init);
     return (message) => void (message.now! > 1000 || handle(message));
   }, 8);
-  expect([outcome.verdict, judge.requiringService(outcome, true, 8e6).verdict]).toEqual(['passed', 'unanswered']);
+  expect(outcome).toMatchObject({ verdict: 'unanswered', gaps: [{ requirement: 'requireService' }] });
+});
+
+it('the demand for recovery fails a run without a write after its last fault', () => {
+  const { judge, outcome } = judged(proxyTo('lin-kv'), 1);
+  expect(judge.requiringRecovery(outcome, [1, 2, 3])).toMatchObject({ verdict: 'passed', gaps: [] });
   judge.take({ type: 'partition', groups: [[1, 2, 3]], at: 8e6, seq: 1e6 });
   expect(judge.requiringRecovery(outcome, [1, 2, 3]).verdict).toBe('unanswered');
 });
@@ -52,10 +57,10 @@ it('a process that ends is a failure, and a crash by command is none', () => {
 });
 
 it.each([
-  ['Agreement violated', [NOT_LINEARIZABLE]],
+  ['Agreement violated', ['violation']],
   ['Linearizability violated', []],
   ['a check violated', []],
-])('a program that expects "%s" and answers wrongly is warned of %j', (text, doubts) => {
+])('a program that expects "%s" and answers wrongly fails with %j', (text, kinds) => {
   const run = programRun(
     'lock-step',
     (io) => (message) => io.reply(message, { type: `${message.body.type}_ok`, value: 99 }),
@@ -65,5 +70,6 @@ it.each([
   const judge = new RunJudge(run.header, expectedOf(list, 2e6, run.header));
   for (const event of run.events()) judge.take(event);
   judge.expectations.end(2e6);
-  expect([judge.history.verdict().verdict, judge.verdict().doubts]).toEqual(['violation', doubts]);
+  const found = judge.findings([]).failures.filter(({ kind }) => kind !== 'broken');
+  expect([judge.history.verdict().verdict, found.map(({ kind }) => kind)]).toEqual(['violation', kinds]);
 });

@@ -13,5 +13,5 @@ test.each([
 ])('without clients, a run with %s is %s', (_, verdict, events) => {
   const judge = new ElectionJudge();
   for (const event of events) judge.take(event as RunEvent);
-  expect(judge.verdictAt(20e6).verdict).toBe(verdict);
+  expect(judge.verdictAt(20e6).state).toBe(verdict);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
-import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION, exitCodeFor } from '#session/launch/exit-codes.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import { logGroups, type LogGroup } from '#view/text/log.ts';
@@ -66,6 +66,7 @@ test('the text report has a line per event and a summary', async () => {
   expect(lines).toContain('00:00.500  n2 crashed');
   const left = '"crash" at 0.6 s was skipped: n2 is down already. The run continues.';
   expect(lines).toContain(`! A command of the scenario could not be carried out: ${left}`);
+  expect(lines.splice(-2)).toEqual(['', 'Failed: "blue chosen" is broken.']);
   expect(lines.splice(-5).join('\n')).toMatch(
     /^\nFrom +Island +Chosen.*\n0:00.0 +all +1 +1 +0.*\n0:00.5 +n2 crashed:\n/,
   );
@@ -82,7 +83,7 @@ test('the text report has a line per event and a summary', async () => {
   );
   expect(lines.at(-2)).toMatch(/^ {2}expected blue chosen: BROKEN, /);
   expect(lines.at(-1)).toMatch(/^ {2}digest {3}[0-9a-f]+$/);
-  expect([report.violated, report.broken]).toEqual([false, true]);
+  expect(report.violated).toBe(false);
 });
 
 test('the digest does not depend on which events are printed', async () => {
@@ -178,7 +179,7 @@ test.each([
       signal,
       listener,
     });
-    return { code: conclude(report, { at: end.at, digest }), text };
+    return { code: exitCodeFor(report.end({ at: end.at, digest })), text };
   };
   const [plain, json] = [await printed(false), await printed(true)];
   expect([plain.code, json.code]).toEqual([code, code]);
