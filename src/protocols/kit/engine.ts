@@ -145,6 +145,18 @@ export const ENGINE_PROGRAM_SHAPES = 11;
 /** From this engine version on, a run stores the exception that ended a program's process. */
 export const ENGINE_EXCEPTIONS = 11;
 
+/**
+ * From this engine version on, a step gets a program to ask the acceptors that it has left out, or to give up a ballot
+ * that it keeps repeating.
+ */
+export const ENGINE_ANY_PROPOSER = 12;
+
+/**
+ * From this engine version on, a program may depart from a rule of Paxos where that is safe, and a learned value names
+ * the message that brought it.
+ */
+export const ENGINE_SAFE_DEPARTURES = 12;
+
 /** From this engine version on, the `full` fuzz plan gives a program contests about the choice among reported votes. */
 export const ENGINE_REPORT_CONTESTS = 11;
 

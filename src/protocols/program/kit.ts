@@ -1,3 +1,4 @@
+import { ENGINE_SAFE_DEPARTURES } from '../kit/engine.ts';
 import type { Kit } from '../kit/kit.ts';
 import { programFace } from './face.ts';
 import { program } from './machine.ts';
@@ -15,6 +16,13 @@ export const programKit: Kit = {
   notes: programNotes,
   hand: storeHand,
   mutants: [],
+  corrections: [
+    {
+      since: ENGINE_SAFE_DEPARTURES,
+      checks: ['PromiseKept', 'PromiseTruthful', 'ProposalSafe'],
+      fault: 'also failed a program that departed from the textbook’s rule in a safe way',
+    },
+  ],
 };
 
 export const decidingProgramKit: Kit = {

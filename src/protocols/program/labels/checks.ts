@@ -1,5 +1,5 @@
 /** Keeps the history of each instance from a program's labels, and applies rules.ts to each new one. */
-import { ENGINE_PROGRAM_SHAPES } from '#protocols/kit/engine.ts';
+import { ENGINE_PROGRAM_SHAPES, ENGINE_SAFE_DEPARTURES } from '#protocols/kit/engine.ts';
 import type { Checker, Violation } from '#protocols/kit/proofs/checker.ts';
 import { allOf, violationOf } from '#protocols/kit/proofs/violation.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
@@ -21,6 +21,7 @@ import {
   type InstanceHistory,
   type Quorum,
 } from './rules.ts';
+import { decidesOnce, isSafeProposal, isSafeReport, isSafeVote } from './safe-departures.ts';
 import { labelChecks, type LabelCheck } from './unchecked.ts';
 
 /** Every field is immutable, so a shallow copy forks the facts. */
@@ -127,22 +128,28 @@ function onMessage(facts: LabelFacts, at: LabelAt): Findings {
   if (earlier.some((one) => one.node === node && saysTheSame(one, at))) return {};
   change(facts, instance, { [KEPT_IN[is]]: withSorted(kept, key, [...earlier, at]) });
   if (skipsPhaseOne(label) && history.lowest === null) change(facts, instance, { lowest: at });
+  const phase1 = quorumOf(facts, 'phase1');
+  const unless = (isSafe: typeof isSafeProposal, broken: BrokenRule | null): BrokenRule | null => {
+    const mayBeSafe = broken && !broken.isCertain && facts.engine >= ENGINE_SAFE_DEPARTURES && decidesOnce(history);
+    return mayBeSafe && isSafe(history, at, phase1.size) ? null : broken;
+  };
   if (is === 'accept')
     return {
       OneValuePerBallot: oneValuePerBallot(history, at),
-      ProposalSafe: proposalSafe(history, at, quorumOf(facts, 'phase1')),
+      ProposalSafe: unless(isSafeProposal, proposalSafe(history, at, phase1)),
     };
   if (is === 'accepted')
     return {
       // A vote from before a crash is not new, and neither is one that is inferred afterwards.
-      PromiseKept: label.how === 'saved' || label.inferred === 'in time' ? null : promiseKept(history, at),
+      PromiseKept:
+        label.how === 'saved' || label.inferred === 'in time' ? null : unless(isSafeVote, promiseKept(history, at)),
       OneValuePerBallot: oneValuePerBallot(history, at),
       Agreement: countVote(facts, at),
     };
   const highest = history.promised[node];
   if (highest === undefined || ballotKey(highest.label.ballot) < key)
     change(facts, instance, { promised: { ...history.promised, [node]: at } });
-  return { PromiseTruthful: promiseTruthful(history, at) };
+  return { PromiseTruthful: unless(isSafeReport, promiseTruthful(history, at)) };
 }
 
 function saysTheSame({ label: a }: LabelAt, { label: b }: LabelAt): boolean {
@@ -169,7 +176,7 @@ function onLearned(facts: LabelFacts, at: LabelAt<LearnedLabel>): Findings {
   const action = ({ node, label }: typeof at): string => `${nameOf(node)} learned ${quotedValue(label.value)}`;
   const isValid = !facts.instances || history.asked.includes(value);
   return {
-    LearnedChosen: learnedChosen(history, at, quorumOf(facts, 'phase2')),
+    LearnedChosen: learnedChosen(history, at, quorumOf(facts, 'phase2'), facts.engine),
     Validity: isValid ? null : { text: `${action(at)}, which nobody had asked for`, evidence: [] },
     Agreement:
       first.label.value === value ? null : { text: `${action(first)}, but later ${action(at)}`, evidence: [first] },

@@ -37,6 +37,8 @@ export interface BallotLabel extends Instance, OwnBallot {
   readonly skipsItself?: true;
   /** Set on an `accept` whose sender has received fewer promises than a quorum, whatever was sent. */
   readonly isEarly?: true;
+  /** On an `accept` that answers a nack: the node that refused. */
+  readonly refuser?: NodeId;
   /** Set on a label that Synod has inferred (own-acceptor.ts). `late`: the node had promised a higher ballot by then. */
   readonly inferred?: 'in time' | 'late';
 }
@@ -45,6 +47,8 @@ export interface BallotLabel extends Instance, OwnBallot {
 export interface LearnedLabel extends Instance {
   readonly is: 'learned';
   readonly value: string;
+  /** The message of a server on which the node learned, unless that was a vote. `is` is its label. */
+  readonly on?: { readonly type: string; readonly from: NodeId; readonly is?: LabelKind | undefined };
 }
 
 export type Label = BallotLabel | LearnedLabel;

@@ -2,6 +2,7 @@
  * The rules that make Paxos safe, stated over the messages sent. Each takes an instance's history before a label, and
  * returns how the label breaks the rule, or `null`.
  */
+import { ENGINE_SAFE_DEPARTURES } from '#protocols/kit/engine.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { EMPTY_SORTED, findLastSorted, getSorted, sortedValues, type SortedMap } from '#util/sorted-map.ts';
@@ -89,11 +90,18 @@ export function promiseKept({ promised }: InstanceHistory, { node, label }: Labe
   return { text, evidence: [promise], restsOnOrder: true };
 }
 
-export function promiseTruthful({ votes, proposals }: InstanceHistory, { node, label }: LabelAt): BrokenRule | null {
-  const { vote } = label;
+/** Returns the acceptor's highest vote below the ballot of its promise. */
+export function lastVoteBelow({ votes }: InstanceHistory, { node, label }: LabelAt): LabelAt | undefined {
   const isOwn = (one: LabelAt): boolean => one.node === node;
   const promised = ballotKey(label.ballot);
-  const last = findLastSorted(votes, (all, key) => key < promised && all.some(isOwn))?.findLast(isOwn);
+  return findLastSorted(votes, (all, key) => key < promised && all.some(isOwn))?.findLast(isOwn);
+}
+
+export function promiseTruthful(history: InstanceHistory, at: LabelAt): BrokenRule | null {
+  const [{ votes, proposals }, { node, label }] = [history, at];
+  const { vote } = label;
+  const isOwn = (one: LabelAt): boolean => one.node === node;
+  const last = lastVoteBelow(history, at);
   const broken = (why: string): BrokenRule => ({
     text: `${nameOf(node)} promised ${ballotText(label)} and reported ${vote ? voteText(vote) : 'no vote'}, ${why}`,
     evidence: last ? [last] : [],
@@ -118,7 +126,7 @@ export function oneValuePerBallot({ proposals, votes }: InstanceHistory, at: Lab
   return { text, evidence: [other] };
 }
 
-const reportOf = ({ label: { vote } }: Said): string => (vote ? ballotKey(vote.ballot) : '');
+export const reportOf = ({ label: { vote } }: Said): string => (vote ? ballotKey(vote.ballot) : '');
 const reportsNoOther = ({ label: { vote } }: Said, value: string): boolean =>
   vote === undefined || vote.value === value;
 
@@ -167,6 +175,11 @@ export function proposalSafe(history: InstanceHistory, at: LabelAt, { size, serv
   if (nodesOf(promises).length < size) {
     const who = promises.length === 0 ? 'no acceptor' : `only ${namesOf(promises)}`;
     const short = broken(`${who} had promised that ballot, and it takes ${size}`);
+    if (label.refuser !== undefined)
+      return {
+        ...short,
+        text: `${short.text}. It acted on a refusal from ${nameOf(label.refuser)}, which is no promise`,
+      };
     if (promises.length > 0 || getSorted(history.prepared, label.ballot) !== undefined)
       return { ...short, assumes: 'majorities', needed: size };
     const isLowest = !findLastSorted(history.proposals, (_, key) => key < ballotKey(label.ballot));
@@ -185,9 +198,10 @@ export function proposalSafe(history: InstanceHistory, at: LabelAt, { size, serv
 }
 
 export function learnedChosen(
-  { chosen, votes, proposals }: InstanceHistory,
-  { node, label: { value } }: LabelAt<LearnedLabel>,
+  { chosen, votes, proposals, received }: InstanceHistory,
+  { node, label: { value, on } }: LabelAt<LearnedLabel>,
   { size, servers }: Quorum,
+  engine: number,
 ): BrokenRule | null {
   if (getSorted(chosen, value) !== undefined) return null;
   const tallies = sortedValues(votes)
@@ -208,11 +222,24 @@ export function learnedChosen(
   const lack = unlabelled ? `no ballot is known to have a ${quorum}` : `no ballot has a ${quorum}`;
   const none = silent.length > 0 ? 'no acceptor had sent a vote for it' : 'no acceptor had voted for it';
   const why = tallies.length === 0 ? none : `${lack} of votes for it: ${tallies.map(tallyText).join('; ')}`;
+  const learned = `${nameOf(node)} learned ${quotedValue(value)}${on ? ` on ${on.type} from ${nameOf(on.from)}` : ''}`;
+  const choice = engine >= ENGINE_SAFE_DEPARTURES ? findLastSorted(chosen) : undefined;
+  const instead =
+    choice &&
+    `${quotedValue(choice[0]!.label.value!)} is chosen: ${namesOf(choice)} accepted it in ${ballotText(choice[0]!.label)}`;
+  // A node that is told of a decision has counted no votes.
+  if (choice && on && on.is === undefined)
+    return { text: `${learned}, but ${instead}`, evidence: choice, isCertain: true };
+  // Smaller quorums explain nothing if the node was refused, or was told by one that had heard of no vote.
+  const isCounted =
+    on !== undefined && on.is === undefined
+      ? silent.length > 0 || (received[on.from] ?? []).some(({ label }) => label.is === 'accepted')
+      : on?.is !== 'nack' && on?.is !== 'prepare';
   return {
-    text: `${nameOf(node)} learned ${quotedValue(value)}, but ${why}`,
+    text: `${learned}, but ${why}${instead ? `. ${instead}` : ''}`,
     evidence: tallies.flat(),
     unlabelled,
     // With a quorum of one, a proposer learns from its own vote alone.
-    ...(tallies.length + silent.length > 0 && { assumes: 'majorities', needed: size }),
+    ...(isCounted && tallies.length + silent.length > 0 && { assumes: 'majorities', needed: size }),
   };
 }

@@ -2,11 +2,12 @@
  * Places the labels of a step among its effects. A crash at a save drops the effects after it, so a label counts only
  * if the others could have heard of it.
  */
-import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
+import { ENGINE_SAFE_DEPARTURES } from '#protocols/kit/engine.ts';
+import { isClient, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { EMPTY_SORTED, getSorted, withSorted } from '#util/sorted-map.ts';
 import type { ProgramEffects } from '../messages.ts';
 import type { PuppetTurn } from '../turn.ts';
-import { labelEffect, labelIn, type BallotLabel, type Label, type LearnedLabel } from './label.ts';
+import { labelEffect, labelIn, mainLabel, type BallotLabel, type Label, type LearnedLabel } from './label.ts';
 import { beginStep, noteSaid, promiseCounted, skipsItself, unsay } from './own-acceptor.ts';
 import { voteAnnounced, voteCounted, voteReported } from './own-acceptor.ts';
 import { isEarly, learn, restartSlots, say } from './slots.ts';
@@ -48,7 +49,7 @@ export function settleLabels(turn: PuppetTurn, from: NodeId | null): void {
     // The node's own promise may be labelled later in the step.
     const isPromised = ofBallots.some((one) => one.is === 'promise' && ballotId(one) === ballotId(label));
     if (!isPromised) promiseCounted(turn, label).forEach(emit);
-    record(turn, isEarly(turn, label) ? { ...label, isEarly: true } : label);
+    record(turn, withRefuser(turn, isEarly(turn, label) ? { ...label, isEarly: true } : label, from));
     noteSaid(turn, label);
     saves.at(-1)?.labels.push(label);
     if (decides) say(turn, label);
@@ -80,12 +81,25 @@ export function settleLabels(turn: PuppetTurn, from: NodeId | null): void {
     if (getSorted(state.paxos.slots, label.slot)?.chosen?.value === label.value) continue;
     takeUnsent(turn, (one, isSaved) => isSaved && votesFor(one, label.instance, label.value)).forEach(emit);
     voteCounted(turn, label).forEach(emitInferred);
-    record(turn, label);
+    record(turn, withCause(turn, label, from));
     if (decides) learn(turn, label);
   }
   out.push(...replies);
   const isSure = saves.length === 0 || port.savesAtOnce(state.setup.node);
   keep(turn, { slots: state.paxos.slots, last: isSure ? null : { before, saves } });
+}
+
+function withRefuser({ state, cause }: PuppetTurn, label: BallotLabel, from: NodeId | null): BallotLabel {
+  const isAnswer = label.is === 'accept' && mainLabel(cause?.labels)?.is === 'nack';
+  return isAnswer && state.setup.engine >= ENGINE_SAFE_DEPARTURES ? { ...label, refuser: from! } : label;
+}
+
+function withCause({ state, cause }: PuppetTurn, label: LearnedLabel, from: NodeId | null): LearnedLabel {
+  if (state.setup.engine < ENGINE_SAFE_DEPARTURES || cause === null || from === null || isClient(from)) return label;
+  const { type, labels = [] } = cause;
+  return labels.some(({ is }) => is === 'accepted')
+    ? label
+    : { ...label, on: { type, from, is: mainLabel(labels)?.is } };
 }
 
 /** Takes up what the node said before it crashed. The disk shows how far its last step came. */
