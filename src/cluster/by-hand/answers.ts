@@ -47,6 +47,7 @@ export function withSave(protocol: AnyProtocol, answers: Answers, node: NodeId, 
 export function withMessage(protocol: AnyProtocol, answers: Answers, message: WaitingMessage, hasArrived: boolean) {
   const { phases, labels } = kitNamed(protocol.name).hand ?? {};
   if (labels?.phases && hasArrived) return { ...answers, arrived: [...(answers.arrived ?? []), message] };
+  if (labels?.phases) return { ...answers, sent: [...(answers.sent ?? []), message] };
   const seen = phases?.answered(answers.seen, message, hasArrived);
   return seen === undefined ? answers : { ...answers, seen };
 }

@@ -170,6 +170,8 @@ function planMessages(protocol: AnyProtocol, view: HandView, step: MessageStep, 
       if (found === undefined) {
         const sending = isCurrent && stage === 0 && kitNamed(protocol.name).hand?.phases?.planSending(view, step, from);
         if (sending) return isObstacle(sending) ? sending : [...sending, { type: 'continue', step, stage: 1 }];
+        const prompt = kitNamed(protocol.name).hand?.labels?.phases?.prompt(view, step, from, to, stage);
+        if (prompt) return [prompt, { type: 'continue', step, stage: stage + 1 }];
         if (isCurrent && view.isTcp && !view.isOpen(from, to)) {
           const isLink = view.engine >= ENGINE_LINK_STEPS && connected(view.groups, from, to);
           return impossible('behind-cut', { from, to, ...(isLink && { isLink }) });

@@ -226,8 +226,9 @@ export interface Said<Label = unknown> {
 }
 
 export interface Answers {
-  /** A program's labels since the run last entered By hand, and the messages that have arrived, oldest first. */
+  /** A program's labels since the run last entered By hand, and the messages sent and arrived, oldest first. */
   readonly said?: readonly Said[];
+  readonly sent?: readonly WaitingMessage[];
   readonly arrived?: readonly WaitingMessage[];
   /** What each disk started with. */
   readonly given: { readonly [node: NodeId]: readonly VoterAnswer[] };
@@ -457,6 +458,8 @@ export interface LabelRules<Config> {
   readonly phases?: {
     plan(view: HandView<Config>, step: PhaseStep, stage: number, progress?: object): StepPlan;
     whyNoProposal(view: HandView<Config>, node: NodeId, slot: number): Obstacle | null;
+    /** Returns a move that may get `from` to send the step's message to `to`. @param tries the moves made so far */
+    prompt(view: HandView<Config>, step: MessageStep, from: NodeId, to: NodeId, tries: number): HandAction | null;
     /** The nodes that `all` means as voters. @default all servers */
     voters(config: Config): readonly NodeId[] | undefined;
   };

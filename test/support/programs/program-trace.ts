@@ -1,7 +1,8 @@
 /** Plays scenarios against programs. */
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { driveResultOf } from '#session/terminal/drive/inline.ts';
-import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
+import { endingOf } from '#session/terminal/run/conclude.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import type { Programs } from '#protocols/kit/programs.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
@@ -24,8 +25,8 @@ export function playProgram(
   const report = new RunReport(header, { title: '', json: true, only: [], expected, write: () => {} });
   report.events(cluster.scheduler.log.since(start)!);
   const ending = endingOf(report, driveResultOf(cluster), {});
-  const exitCode = conclude(report, ending);
-  return { steps: [], ...report.summary(ending), exitCode, cluster };
+  const conclusion = report.end(ending);
+  return { steps: [], ...report.summary(ending, conclusion), exitCode: exitCodeFor(conclusion), cluster };
 }
 
 /**

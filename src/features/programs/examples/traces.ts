@@ -2,12 +2,19 @@ import ballotReusedAfterRestart from './traces/ballot-reused-after-restart.yaml?
 import ballotReusedAfterTimeout from './traces/ballot-reused-after-timeout.yaml?raw';
 import ballotShared from './traces/ballot-shared.yaml?raw';
 import commonestVote from './traces/commonest-vote.yaml?raw';
+import decisionErasesVote from './traces/decision-erases-vote.yaml?raw';
+import decisionOfOwnValue from './traces/decision-of-own-value.yaml?raw';
+import decisionWithoutValue from './traces/decision-without-value.yaml?raw';
 import firstVote from './traces/first-vote.yaml?raw';
+import lateRefusalLowersRound from './traces/late-refusal-lowers-round.yaml?raw';
+import lateRefusalOfAccept from './traces/late-refusal-of-accept.yaml?raw';
+import lateRefusalOfPrepare from './traces/late-refusal-of-prepare.yaml?raw';
 import lowerVoteOverwrites from './traces/lower-vote-overwrites.yaml?raw';
 import oldPromises from './traces/old-promises.yaml?raw';
 import ownValue from './traces/own-value.yaml?raw';
 import promiseNotCompared from './traces/promise-not-compared.yaml?raw';
 import promiseNotSaved from './traces/promise-not-saved.yaml?raw';
+import refusalCounted from './traces/refusal-counted.yaml?raw';
 import reportsPromisedBallot from './traces/reports-promised-ballot.yaml?raw';
 import voteNotSaved from './traces/vote-not-saved.yaml?raw';
 import votesAddedUp from './traces/votes-added-up.yaml?raw';
@@ -27,4 +34,11 @@ export const mistakeTraces: { readonly [mistake: string]: string } = {
   'commonest-vote': commonestVote,
   'old-promises': oldPromises,
   'votes-added-up': votesAddedUp,
+  'refusal-counted': refusalCounted,
+  'late-refusal-of-prepare': lateRefusalOfPrepare,
+  'late-refusal-of-accept': lateRefusalOfAccept,
+  'late-refusal-lowers-round': lateRefusalLowersRound,
+  'decision-without-value': decisionWithoutValue,
+  'decision-erases-vote': decisionErasesVote,
+  'decision-of-own-value': decisionOfOwnValue,
 };

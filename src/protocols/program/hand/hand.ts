@@ -1,6 +1,6 @@
 /** By hand, for a user's program. A step can name a message by its type, or by its label. */
 import { isClient } from '#protocols/kit/protocol.ts';
-import { namesRank, STEP_ROUND_MAX, type HandKit, type LabelRules } from '#protocols/kit/trace.ts';
+import { namesRank, STEP_ROUND_MAX, STEP_SLOT_DEFAULT, type HandKit, type LabelRules } from '#protocols/kit/trace.ts';
 import { matchName } from '#util/spelling.ts';
 import { messageAliases } from '../../paxos-family/message-aliases.ts';
 import type { ProgramConfig } from '../config.ts';
@@ -10,9 +10,11 @@ import { labelKinds, mainLabel } from '../labels/label.ts';
 import { obstacles } from './obstacles.ts';
 import { outcome } from './outcome.ts';
 import { planPhase } from './phases.ts';
-import { RETRY_TIMERS, whyNoProposal } from './prepare.ts';
+import { whyNoProposal } from './prepare.ts';
+import { askingOthers } from './reach.ts';
 import { storeRequests } from './requests.ts';
-import { allSaid, labelsOn, rankMeant, voterState } from './said.ts';
+import { allSaid, labelsOn, rankMeant, saidIn, voterState } from './said.ts';
+import { RETRY_TIMERS } from './timers.ts';
 import { shownValue, shownVote } from './words.ts';
 
 function kindNamed(typed: string): string | undefined {
@@ -60,5 +62,19 @@ export const decidingHand: HandKit<ProgramConfig> = {
   timeouts: RETRY_TIMERS,
   aliases: messageAliases,
   obstacles,
-  labels: { ...labels, phases: { plan: planPhase, whyNoProposal, voters: ({ acceptors }) => acceptors } },
+  labels: {
+    ...labels,
+    phases: {
+      plan: planPhase,
+      whyNoProposal,
+      prompt(view, { type, message, rank, slot = STEP_SLOT_DEFAULT }, from, to, tries) {
+        const is = kindNamed(message);
+        if (type === 'drop' || (is !== 'prepare' && is !== 'accept')) return null;
+        const request = saidIn(view, slot, is, from).at(-1)?.label;
+        const isMeant = request && namesRank(rankMeant(view, rank, slot), request.rank);
+        return isMeant ? askingOthers(view, from, request, [to], tries) : null;
+      },
+      voters: ({ acceptors }) => acceptors,
+    },
+  },
 };

@@ -12,7 +12,8 @@ import type {
 import type { BallotLabel } from '../labels/label.ts';
 import { sizesIn } from '../labels/quorums.ts';
 import { impossible } from './obstacles.ts';
-import { isOnlyProposer, planPrepare, timersFor, type Preparing } from './prepare.ts';
+import { isOnlyProposer, planPrepare, type Preparing } from './prepare.ts';
+import { askingOthers } from './reach.ts';
 import {
   allSaid,
   isSameBallot,
@@ -24,8 +25,15 @@ import {
   waitingIn,
   type ProgramView,
 } from './said.ts';
+import { timersFor } from './timers.ts';
 
 const REPLY_LABELS = { promise: 'promise', vote: 'accepted', refusal: 'nack' } as const;
+
+/** The accept of a step, and the number of timers fired to have it sent; `null` once it has been delivered. */
+interface Accepting {
+  readonly label: BallotLabel;
+  readonly tries: number | null;
+}
 
 const quorumsOf = ({ config, actors }: ProgramView) => sizesIn(config, actors.length);
 const deliver = ({ packet }: { readonly packet: number }): HandAction => ({ type: 'deliver', packet });
@@ -38,7 +46,7 @@ export function planPhase(view: ProgramView, step: PhaseStep, stage: number, pro
     case 'accept':
       return progress === undefined
         ? planAccept(view, step, slot, stage)
-        : planOwnVote(view, step, progress as BallotLabel);
+        : planDelivery(view, step, progress as Accepting);
     case 'learn':
       return planLearning(view, step, slot, stage);
     case 'replied':
@@ -74,13 +82,22 @@ function planAccept(view: ProgramView, step: AcceptStep, slot: number, stage: nu
     ];
   }
   if (value !== undefined && value !== label.value) return impossible('sends-other', { node, label, value });
+  return planDelivery(view, step, { label, tries: 0 });
+}
+
+function planDelivery(view: ProgramView, step: AcceptStep, { label, tries }: Accepting): StepPlan {
+  if (tries === null) return planOwnVote(view, step, label);
+  const { node } = step;
+  const next = (progress: Accepting): HandAction => ({ type: 'continue', step, stage: 1, progress });
+  const asking = askingOthers(view, node, label, step.to, tries);
+  if (asking !== null) return [asking, next({ label, tries: tries + 1 })];
   const actions: HandAction[] = [];
   for (const to of step.to) {
     const waiting = waitingIn(view, label, 'accept', node, to);
     if (waiting !== undefined) actions.push(deliver(waiting));
     else if (to !== node) return impossible('not-waiting', { node, to, label });
   }
-  return isOnlyProposer(view, node) ? [...actions, { type: 'continue', step, stage: 1, progress: label }] : actions;
+  return isOnlyProposer(view, node) ? [...actions, next({ label, tries: null })] : actions;
 }
 
 /** A pure proposer votes only once the acceptors have chosen, to complete the program's quorum of all servers. */

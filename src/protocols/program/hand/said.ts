@@ -42,11 +42,13 @@ export function isSameBallot(a: BallotLabel, b: BallotLabel): boolean {
   return a.instance === b.instance && a.ballot === b.ballot && sameRank(a.rank, b.rank);
 }
 
+export function carries(message: WaitingMessage, is: LabelKind, ballot: BallotLabel): boolean {
+  return labelsOn(message).some((own) => own.is === is && isSameBallot(own, ballot));
+}
+
 /** Returns the newest waiting message with such a label. A faulty program may have used the ballot before. */
 export function waitingIn(view: ProgramView, ballot: BallotLabel, is: LabelKind, from: NodeId, to: NodeId) {
-  return view
-    .waiting(from, to)
-    .findLast((one) => labelsOn(one).some((own) => own.is === is && isSameBallot(own, ballot)));
+  return view.waiting(from, to).findLast((one) => carries(one, is, ballot));
 }
 
 /** A program picks its own ballots, so the round of a `prepares` step is a name for the ballot that it has begun. */

@@ -5,6 +5,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import { labelTable, messageLabels, reportedVote } from '#protocols/program/label-account.ts';
 import { stuckPhase } from '#protocols/program/stuck-phase.ts';
 import type { FindingRecording } from './recording.ts';
+import { stepTakingBack } from './saved-state.ts';
 import type { Account, TitledStep } from './steps.ts';
 
 const labelsIn = ({ events }: FindingRecording) => events.filter((event) => event.type === 'label');
@@ -33,6 +34,12 @@ export function brokenRuleAccount(recording: FindingRecording, { slot, events }:
   const reported = earlier && failed && reportedVote(labelsIn(recording), failed);
   if (reported && reported.seq > earlier.seq)
     steps.push(['The step that overwrote that vote', recording.stepAt(reported.seq)]);
+  const [saving, breaking] = [earlier, failed].map((one) => one && recording.stepAt(one.seq));
+  if (events.length === 2 && saving && breaking?.node === saving.node) {
+    const noun = earlier!.label.is === 'promise' ? 'promise' : earlier!.label.is === 'accepted' ? 'vote' : 'state';
+    const changing = stepTakingBack(recording, saving, breaking, earlier!.label.value);
+    steps.push([`The step that changed the saved ${noun}`, changing]);
+  }
   return lines.length === 0 ? null : { lines, steps };
 }
 

@@ -11,4 +11,4 @@ trace:
   - n3 prepares 2 for blue with n2, n3
   - n3 sends accept to n2, n3
   - n1 prepares 3 with n1, n2
-  - n3 prepares 4 with n2, n1
+  - n3 prepares 4 with n3, n1

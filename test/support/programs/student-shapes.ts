@@ -1,0 +1,111 @@
+/** Proposers that ask few acceptors, safe departures from the textbook, and mistakes with refusals and decisions. */
+import type { Edit } from './program-bugs.ts';
+
+const member = (code: string): Edit => ['  // The acceptor', `${code}\n  // The acceptor`];
+const ON_NACK = 'this.round = Math.max(this.round, promised[0]);';
+const RETRY = 'this.propose(this.wanted);';
+const ACCEPT = "this.broadcast({ type: 'accept', ballot, value: highest && !BUG ? highest.value : this.wanted });";
+const PROMISE = "this.send(proposer, { type: 'promise', ballot, vote: this.vote });";
+const SAVE = 'this.save({ promised: this.promised, vote: this.vote });';
+
+/** Sends each request to the nodes that `first` gives, and runs `then`. */
+const asking = (first: string, then = ''): Edit =>
+  member(`broadcast(body) {
+    if (!['prepare', 'accept'].includes(body.type)) return super.broadcast(body);
+    const ring = [...this.nodes, ...this.nodes].slice(this.number - 1, this.number - 1 + this.nodes.length);
+    const first = ${first};
+    [this.request, this.left] = [body, ring.filter((node) => !first.includes(node))];
+    for (const node of first) this.send(node, body);
+    ${then}
+  }`);
+const thenTheRest = (first: string, count: string): Edit[] => [
+  asking(first, "this.setTimer('rest', 500);"),
+  member(`timer_rest() {
+    for (const node of this.left.splice(0, ${count})) this.send(node, this.request);
+    if (this.left.length > 0) this.setTimer('rest', 500);
+  }`),
+];
+const SHUFFLED = 'ring.slice(1).map((node) => [this.random(), node]).sort().map(([, node]) => node)';
+
+/** Only the proposer counts votes. It announces `body`, and a node that is told runs `handler`. */
+const announcing = (handler: string, body = 'ballot, value'): Edit[] => [
+  ["this.broadcast({ type: 'accepted',", "this.send(proposer, { type: 'accepted',"],
+  [
+    "this.cancelTimer('retry');\n    this.learn(value);",
+    `this.broadcast({ type: 'decided', ${body} }); this.cancelTimer('retry'); this.learn(value); }
+    on_decided({ ballot, value }) { this.cancelTimer('retry'); ${handler}`,
+  ],
+];
+const storing = (ballot: string): Edit[] =>
+  announcing(`this.vote = { ballot: ${ballot}, value };
+    if (compare(this.vote.ballot, this.promised) > 0) this.promised = this.vote.ballot;
+    ${SAVE} this.learn(value);`);
+
+// prettier-ignore
+export const proposerShapes = {
+  'a majority first': thenTheRest('ring.slice(0, this.majority)', '99'),
+  'the same majority first, then one more at a time': thenTheRest('this.nodes.slice(0, this.majority)', '1'),
+  'another majority in each ballot': [
+    asking(`body.type === 'accept' ? [...this.promises.keys()] : [this.id, ...${SHUFFLED}].slice(0, this.majority)`),
+  ],
+  'three tries for each ballot': [
+    asking('ring'),
+    [RETRY, `this.tries = (this.tries ?? 0) + 1; if (this.tries % 3 === 0) return ${RETRY} this.broadcast(this.request); this.setTimer('retry', 1000);`],
+  ],
+  'one ballot until it is refused': [
+    asking('ring'),
+    ['propose(value) {', 'propose(value) { if (this.wanted && !this.isRefused) return; this.isRefused = false;'],
+    [ON_NACK, `${ON_NACK} this.isRefused ||= compare(promised, this.ballot) > 0;`],
+    [RETRY, `if (this.isRefused) return ${RETRY} this.broadcast(this.request); this.setTimer('retry', 3000 + 3000 * this.random());`],
+  ],
+} satisfies Record<string, readonly Edit[]>;
+
+const ADOPT = '[...this.promises.values()].filter(Boolean)';
+
+// prettier-ignore
+export const safeDepartures = {
+  'stores a decision as its vote': storing('ballot'),
+  'stores a decision under its own promise': storing('compare(ballot, this.promised) > 0 ? ballot : this.promised'),
+  'reports a decision above every ballot': [
+    ...announcing('this.decision = { ballot: [1e6, 1], value }; this.learn(value);'),
+    [PROMISE, PROMISE.replace('this.vote', 'this.decision ?? this.vote')],
+  ],
+  'stores the votes that it hears of': [
+    ['const voters =', `if (compare(ballot, this.promised) >= 0) { [this.promised, this.vote] = [ballot, { ballot, value }]; ${SAVE} }\nconst voters =`],
+  ],
+  'remembers the highest vote of its earlier ballots': [
+    ['this.promises.set(acceptor, vote);', 'this.promises.set(acceptor, vote);\nif (vote) (this.heard ??= []).push(vote);'],
+    [ADOPT, '[...(this.heard ?? [])]'],
+  ],
+  'remembers its own last proposal': [
+    [ADOPT, '[this.last, ...this.promises.values()].filter(Boolean)'],
+    [ACCEPT, `this.last = { ballot, value: highest?.value ?? this.wanted }; ${ACCEPT}`],
+  ],
+} satisfies Record<string, readonly Edit[]>;
+
+const atNack = (code: string): Edit => ['on_nack({ promised }) {', `on_nack({ ballot, promised }, acceptor) { ${code}`];
+const KEEPS_NACK = `if (compare(promised, this.ballot) > 0) { this.promised = promised; ${SAVE} }`;
+
+/** Each with the classic trace that is about it. */
+// prettier-ignore
+export const studentMistakes: Record<string, readonly [trace: string, ...Edit[]]> = {
+  'counts a refusal as a promise': ['refusal-counted', atNack('this.on_promise({ ballot, vote: null }, acceptor);')],
+  'counts a refusal as a vote': ['refusal-counted', atNack('if (this.promises?.size === this.majority) this.on_accepted({ ballot, value: this.wanted }, acceptor);')],
+  'raises the ballot of a refused accept': ['refusal-counted', atNack("if (this.promises?.size === this.majority) this.broadcast({ type: 'accept', ballot: [promised[0] + 1, this.number], value: this.wanted });")],
+  'takes a refusal of a prepare for its promise': ['late-refusal-of-prepare', atNack(`if (this.promises?.size < this.majority) ${KEEPS_NACK}`)],
+  'takes a refusal of an accept for its promise': ['late-refusal-of-accept', atNack(`if (this.promises?.size === this.majority) ${KEEPS_NACK}`)],
+  'takes a refusal’s round for its own': ['late-refusal-lowers-round', [ON_NACK, 'this.round = promised[0];']],
+  'learns its own vote when it is told': ['decision-without-value', ...announcing('if (this.vote) this.learn(this.vote.value);', '')],
+  'learns its own request when it is told': ['decision-without-value', ...announcing('this.learn(this.wanted ?? value);')],
+  'erases its vote when it is told': ['decision-erases-vote', ...announcing('this.vote = null; this.learn(value);')],
+  'erases its saved vote when it learns': ['decision-erases-vote', ['this.learn(value);', 'this.save({ vote: null }); this.learn(value);']],
+  'stores a decision under the lowest ballot': ['decision-erases-vote', ...storing('[0, 0]')],
+  'announces the value that it was asked for': ['decision-of-own-value', ...announcing('this.learn(value);', 'value: this.wanted')],
+  'announces a value with its accept': ['decision-of-own-value', ...announcing('this.learn(value);'), [ACCEPT, `${ACCEPT} this.broadcast({ type: 'decided', value: highest?.value ?? this.wanted });`]],
+};
+
+/** A timer lowers the promise. */
+export const EXPIRING_PROMISE: Edit[] = [
+  [PROMISE, `${PROMISE} this.setTimer('unlock', 10000);`],
+  member(`timer_unlock() { this.promised = this.vote?.ballot ?? [0, 0]; this.save({ promised: this.promised }); }`),
+];

@@ -1,0 +1,147 @@
+/** The verdicts on the Paxos programs that students write, from the classic traces alone wherever those suffice. */
+import { describe, expect, it } from 'vitest';
+import { mistakeTraces } from '#features/programs/examples/traces.ts';
+import { breadth, sample } from '#test/support/breadth.ts';
+import { countedTest } from '#test/support/programs/counted-test.ts';
+import { decreeMistakes, decreePrograms, decreeStyles } from '#test/support/programs/decree-edits.ts';
+import { decreeShapes } from '#test/support/programs/decree-shapes.ts';
+import type { Edit } from '#test/support/programs/program-bugs.ts';
+import { playProgram, startFor } from '#test/support/programs/program-trace.ts';
+import {
+  EXPIRING_PROMISE,
+  proposerShapes,
+  safeDepartures,
+  studentMistakes,
+} from '#test/support/programs/student-shapes.ts';
+import { SLOW } from '#test/support/tiers.ts';
+
+const tested = (edits: readonly Edit[], limit = 0) =>
+  countedTest(decreePrograms(edits), { instances: 1 }, { limit, playsTraces: true });
+
+function played(scenario: string, edits: readonly Edit[], engine?: number) {
+  const start = startFor(scenario, 1);
+  return playProgram({ ...start, header: { ...start.header, ...(engine && { engine }) } }, decreePrograms(edits).fresh);
+}
+
+const traceOf = (steps: string): string =>
+  `synod: 1\ntitle: A trace\nprotocol: paxos\nnodes: 3\ntrace:\n${steps.replaceAll(/^\s*/gm, '  - ')}`;
+const editsOf = (mistake: string) => (studentMistakes[mistake] ?? decreeMistakes[mistake])!.slice(1) as Edit[];
+
+it.each(Object.entries(studentMistakes))('a trace catches a Paxos that %s', (_, [trace, ...edits]) => {
+  expect(played(mistakeTraces[trace]!, edits).exitCode).toBe(6);
+  expect(played(mistakeTraces[trace]!, decreeStyles['one learner']).exitCode).toBe(0);
+});
+
+describe('the classic traces', SLOW, () => {
+  const shapes = { ...proposerShapes, ...decreeShapes };
+  /** Such a proposer never sends the message that these traces move. */
+  const ruledOut = {
+    'another majority in each ballot': [
+      'lower-vote-overwrites',
+      'ballot-reused-after-restart',
+      'late-refusal-lowers-round',
+    ],
+  };
+
+  it.each([...Object.keys(proposerShapes), 'requests only to the others', 'few votes'])('play against %s', (name) => {
+    const unplayed = tested(shapes[name]).report.traces!.filter(({ state }) => state !== 'passed');
+    expect(unplayed).toEqual((ruledOut[name] ?? []).map((trace) => ({ name: trace, state: 'not played' })));
+  });
+
+  it.each(Object.entries(proposerShapes))('catch old promises in a proposer with %s', (_, shape) => {
+    expect(played(mistakeTraces['old-promises']!, [...editsOf('an old promise'), ...shape]).exitCode).toBe(6);
+  });
+
+  it('catch a proposer that does not count itself, and ignores the reported vote', () => {
+    const edits = [...editsOf('the proposer’s own value'), ...decreeShapes['requests only to the others']];
+    expect(tested(edits).finding?.violation.check).toBe('ProposalSafe');
+  });
+});
+
+it('a step of engine 11 does not get a proposer to ask the other acceptors', () => {
+  const stepsIn = (engine: number) =>
+    played(mistakeTraces['own-value']!, proposerShapes['a majority first'], engine).steps.length;
+  expect([11, 12].map(stepsIn)).toEqual([3, 4]);
+});
+
+it('a step does not get a proposer to send a dropped message again', () => {
+  const trace = traceOf('n1 prepares 1 for red\ndrop prepare from n1 to n2\nn1 prepares 1 with n2');
+  expect(played(trace, []).steps.at(-1).outcome).toContain('no prepare of ballot 1.1 is on its way');
+});
+
+describe('a safe departure from the textbook', () => {
+  const TOLD = `n1 prepares 1 for red with n1, n2
+    n1 sends accept to n1, n2
+    n1 learns red
+    n3 learns red
+    n2 prepares 2 for blue with n3, n2`;
+  const REMEMBERED = `n1 prepares 1 for red with n1, n2
+    n1 sends accept to n1
+    n3 prepares 2 for blue with n3, n2
+    n3 sends accept to n3
+    n2 prepares 3 for green with n3
+    n2 prepares 4 with n1, n2`;
+
+  it.each([
+    ['stores a decision as its vote', TOLD, 'PromiseTruthful'],
+    ['reports a decision above every ballot', TOLD, 'PromiseTruthful'],
+    ['remembers the highest vote of its earlier ballots', REMEMBERED, 'ProposalSafe'],
+  ])('fails only in engine 11: a Paxos that %s', (name, steps, check) => {
+    const checkIn = (engine: number) => played(traceOf(steps), safeDepartures[name], engine).violation?.check;
+    expect([11, 12].map(checkIn)).toEqual([check, undefined]);
+  });
+
+  it('does not excuse a remembered vote that is below a reported one', () => {
+    const firstEver: Edit = ['.sort((a, b) => compare(b.ballot, a.ballot))', ''];
+    const edits = [...safeDepartures['remembers the highest vote of its earlier ballots'], firstEver];
+    expect(played(mistakeTraces['first-vote']!, edits).violation?.check).toBe('ProposalSafe');
+  });
+
+  it.each(sample(Object.entries(safeDepartures), 0, 3, 4))('passes the test: a Paxos that %s', SLOW, (_, edits) => {
+    const { finding, report } = tested(edits, breadth(20, 60));
+    expect([finding?.violation.text, report.verdict]).toEqual([undefined, 'passed']);
+  });
+});
+
+describe('a finding', () => {
+  const violationOf = (mistake: string) =>
+    played(mistakeTraces[studentMistakes[mistake]![0]]!, editsOf(mistake)).violation!;
+
+  it('names the message on which a node learned, and the chosen value', () => {
+    expect(violationOf('learns its own vote when it is told').text).toBe(
+      'n1 learned "red" on decided from n3, but "blue" is chosen: n2 and n3 accepted it in 2.3',
+    );
+  });
+
+  it.each([
+    ['counts a refusal as a promise', 'a refusal from n2'],
+    ['counts a refusal as a vote', 'on nack from n2'],
+  ])('suggests no smaller quorums to a Paxos that %s', (mistake, cause) => {
+    const { text } = violationOf(mistake);
+    expect(text).toContain(cause);
+    expect(text).not.toContain('quorum_sizes');
+  });
+
+  it('suggests no smaller quorums if the announcer had heard of no vote', () => {
+    const trace = traceOf('n1 prepares 1 for red with n1, n2\nn1 sends accept to n2\nn3 learns');
+    expect(played(trace, editsOf('announces a value with its accept')).violation!.text).toBe(
+      'n3 learned "red" on decided from n1, but no ballot has a majority of votes for it: n2 in 1.1',
+    );
+  });
+
+  it.each<[string, string, readonly Edit[]]>([
+    ['promise', 'the timer unlock', EXPIRING_PROMISE],
+    ['promise', '"nack"', editsOf('takes a refusal of a prepare for its promise')],
+    ['vote', '"decided"', editsOf('stores a decision under the lowest ballot')],
+    ['vote', '"accepted"', editsOf('erases its saved vote when it learns')],
+  ])('quotes the step that changed the saved %s, on %s', SLOW, (noun, input, edits) => {
+    const quote = new RegExp(
+      `The step that changed the saved ${noun}, .*\\n {2}input .*${input}.*\\n(.*\\n)? {2}saved`,
+    );
+    expect(tested(edits).finding!.violation.text).toMatch(quote);
+  });
+
+  it('quotes no such step if the promise was never saved', () => {
+    expect(tested(editsOf('a promise that is not saved')).finding!.violation.text).not.toContain('changed the saved');
+  });
+});
