@@ -72,11 +72,13 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
     const hasFailed = test?.stages.some(({ state }) => state === 'failed');
     return { tone: 'plain', title: hasFailed ? 'Shrinking the finding' : 'No violation so far', text: '' };
   }
-  const { verdict, words, reached } = test;
+  const { verdict, conclusion, findings, reached } = test;
+  const { state, text } = conclusion!;
+  const reason = text.slice(`${state}: `.length);
   return {
     tone: verdict === 'passed' ? 'ok' : verdict === 'incomplete' ? 'warn' : 'danger',
-    title: words!.outcome,
-    text: [capital(words!.reason), reached && reachedText(reached)].filter(Boolean).join('\n'),
+    title: capital(state),
+    text: [capital(reason), ...findings!.notes, reached && reachedText(reached)].filter(Boolean).join('\n'),
     lists: reportLists(test).reverse(),
   };
 }

@@ -178,6 +178,10 @@ export interface TestOptions extends ProgramOptions, Strictness {
   readonly threads?: number;
   /** The folder to save a finding in; by default a temporary one. */
   readonly out?: string;
+  /** `false` accepts a program that decides values without the labels for the rules of Paxos. */
+  readonly requireLabels?: boolean;
+  /** `false` accepts rounds that reached no verdict, or classic traces that could not be played. */
+  readonly requireComplete?: boolean;
 }
 
 interface Span {
@@ -559,6 +563,7 @@ export interface HistoryResult {
 export interface TestResult {
   readonly exitCode: number;
   readonly verdict: 'passed' | 'violation' | 'no-service' | 'program-failed' | 'not-deterministic' | 'incomplete';
+  readonly conclusion: Conclusion;
   readonly text: string;
   readonly stages: readonly {
     readonly name: string;

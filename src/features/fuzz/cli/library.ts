@@ -1,3 +1,4 @@
+import { asOption } from '#scenario/judge/verdict.ts';
 import { findingSummary } from './follow-up.ts';
 import { testDefinition, type ParsedTestOptions } from './test/definition.ts';
 import { runTest, type TestListener } from './test/stages.ts';
@@ -11,11 +12,12 @@ async function test(request: ParsedTestOptions, cwd: string, signal: AbortSignal
   let ending!: Parameters<TestListener['end']>;
   const listener: TestListener = {
     notices: { warn: (warning) => warnings.push(warning) },
+    spell: asOption,
     end: (...given) => (ending = given),
   };
   const exitCode = await runTest(request, cwd, listener, signal);
   signal.throwIfAborted();
   const [report, saved] = ending;
   warnings.push(...report.warnings, ...(saved?.problem ? [saved.problem] : []));
-  return { ...report, verdict: report.verdict!, finding: saved && findingSummary(saved), warnings, exitCode };
+  return { ...report, finding: saved && findingSummary(saved), warnings, exitCode };
 }

@@ -5,8 +5,9 @@ import { firstFailure } from '#protocols/program/journal.ts';
 import { readStored } from '#protocols/program/stored-text.ts';
 import { NO_EXCEPTION } from '../checks.ts';
 import type { Finding } from '#features/search/job.ts';
+import { concludeTest, failedWith } from './conclusion.ts';
 import { milestonesIn } from './go-lab-output.ts';
-import { verdictWords, type PartReport, type StageReport, type TestReport } from './report.ts';
+import type { PartReport, StageReport, TestReport } from './report.ts';
 import { RESTARTS, testStages, type TestStage } from './stages.ts';
 import type { RoundResult } from './test.ts';
 
@@ -54,14 +55,19 @@ export class LabTally {
     if (report.verdict === null) return { ...report, warnings };
     const parts = labParts(report.stages, finding);
     const failure = finding && firstFailure(finding.run);
-    const { outcome, reason: usual } = report.words!;
-    const reason =
-      failure && readStored(failure.error).kind === 'course-rule' ? 'the lab breaks a rule of the course.' : usual;
+    const usual = report.findings!;
+    const breaksRule = failure && readStored(failure.error).kind === 'course-rule';
+    const findings = breaksRule ? failedWith(usual.failed!, 'the lab breaks a rule of the course') : usual;
+    const notes = [...findings.notes, partsText(parts)];
     const isLenient = this.reached.has('snapshot-requested') && !this.reached.has('strict-order');
     const demands = finding ? [] : [...uncheckedDemands, ...(isLenient ? [LENIENT_ORDER] : [])];
     return {
       ...report,
-      ...verdictWords(outcome, `${reason}\n${partsText(parts)}`),
+      ...concludeTest(
+        { ...findings, notes, warnings: [...(usual.warnings ?? []), ...this.warnings.values()] },
+        {},
+        null,
+      ),
       parts,
       unchecked: [...report.unchecked, ...demands],
       warnings,

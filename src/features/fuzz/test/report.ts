@@ -1,4 +1,5 @@
 import type { Coverage } from '#protocols/program/checks/facts.ts';
+import type { Conclusion, Findings } from '#scenario/judge/verdict.ts';
 
 export interface StageReport {
   readonly name: string;
@@ -22,13 +23,23 @@ export interface TraceReport {
 
 export type TestVerdict = 'passed' | 'violation' | 'no-service' | 'program-failed' | 'not-deterministic' | 'incomplete';
 
+export interface TestFindings extends Findings {
+  /** How the program has failed a round, if it has. */
+  readonly failed: Exclude<TestVerdict, 'passed' | 'incomplete'> | null;
+  /** What a pass has shown, as a clause. */
+  readonly passed: string;
+  /** Lines that explain the verdict, or say what to do. */
+  readonly notes: readonly string[];
+}
+
 export interface TestReport {
   /** Null while the test runs. */
   readonly verdict: TestVerdict | null;
-  /** Empty while the test runs. */
+  /** The line of the conclusion, and then the notes. Empty while the test runs. */
   readonly text: string;
-  /** `text` in two parts, such as `Failed` and `the program is not safe.` */
-  readonly words?: { readonly outcome: string; readonly reason: string };
+  /** Both are absent while the test runs. A command concludes again from the findings, with its user's options. */
+  readonly conclusion?: Conclusion;
+  readonly findings?: TestFindings;
   readonly stages: readonly StageReport[];
   /** Only for a program that decides values. The list ends at a failure. */
   readonly traces?: readonly TraceReport[];
@@ -41,11 +52,18 @@ export interface TestReport {
   readonly warnings: readonly string[];
 }
 
+/** What the report of a test has once it has ended. */
+export interface TestEnding extends Required<Pick<TestReport, 'text' | 'conclusion' | 'findings'>> {
+  readonly verdict: TestVerdict;
+}
+
 /** Something that a test did not check. */
 export interface Omission {
   readonly text: string;
   /** A gap applies to this program and these options, and fails `--strict`. Any other is a limit of the test. */
   readonly isGap: boolean;
+  /** Set if the verdict names the gap itself, so that only the option for it decides. */
+  readonly isInVerdict?: boolean;
 }
 
 export const gap = (text: string): Omission => ({ text, isGap: true });
@@ -58,8 +76,4 @@ export function reportLists({ unchecked, warnings }: Pick<TestReport, 'unchecked
     { title: 'Not checked', items: unchecked.filter((text) => warnings.includes(text)) },
     { title: 'Warnings', items: warnings.filter((text) => !unchecked.includes(text)) },
   ].filter(({ items }) => items.length > 0);
-}
-
-export function verdictWords(outcome: string, reason: string): Pick<TestReport, 'text' | 'words'> {
-  return { text: `${outcome}: ${reason}`, words: { outcome, reason } };
 }

@@ -1,17 +1,14 @@
 /** Adds up the rounds of a test, and words its report. */
 import { PROGRAM_HAS_ERROR } from '#protocols/program/exception.ts';
 import { firstFailure } from '#protocols/program/journal.ts';
-import {
-  missingLabels,
-  owedChecks,
-  programSort,
-  uncheckedChecks,
-  type ProgramSort,
-} from '#protocols/program/checks/unchecked.ts';
+import { owedChecks, programSort, uncheckedChecks, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
+import { HOW_TO_LABEL, ruleGaps } from '#protocols/program/checks/rule-gaps.ts';
+import type { Gap } from '#scenario/judge/verdict.ts';
 import { plural } from '#util/plural.ts';
 import { LIVENESS, NO_EXCEPTION, RECOVERY } from '../checks.ts';
 import { hasClients, programFaults, requestNoun, usualFaults, type ProgramFault } from '../program/target.ts';
 import type { Finding } from '#features/search/job.ts';
+import { concludeTest, failedWith } from './conclusion.ts';
 import { CoverageTally } from './coverage.ts';
 import { LabTally } from './go-lab.ts';
 import {
@@ -29,11 +26,10 @@ import {
 import {
   gap,
   limit,
-  verdictWords,
   type Omission,
   type StageReport,
+  type TestFindings,
   type TestReport,
-  type TestVerdict,
   type TraceReport,
 } from './report.ts';
 import type { RoundResult, TestRequest } from './test.ts';
@@ -48,18 +44,17 @@ const INCOMPLETE = 'no violation was found, but not every stage reached a verdic
 const NOT_PLAYED = 'The program works in another way than they assume, which need not be a mistake.';
 const NOT_LABELLED = 'They need the labels of the program’s messages.';
 
-const verdictTexts: Record<TestVerdict, string> = {
-  passed: 'no violation was found, and the program serves. This is a test, not a proof.',
+type Failed = NonNullable<TestFindings['failed']>;
+
+const verdictTexts: Record<Failed, string> = {
   violation: 'the program is not safe.',
   'no-service': 'the program does not serve.',
   'program-failed': 'a process of the program ended or hung.',
   'not-deterministic': '',
-  incomplete: INCOMPLETE,
 };
 
 const clientlessTexts: typeof verdictTexts = {
   ...verdictTexts,
-  passed: 'no violation was found, and the program decides. This is a test, not a proof.',
   'no-service': 'the program does not decide.',
 };
 
@@ -147,18 +142,13 @@ export class TestTally {
     const lines = this.stages.map((stage) => this.lineOf(stage, active));
     const stages = lines.map((line) => this.lab?.judged(line) ?? line);
     stages.push(this.healingLine(lines, active !== null));
-    const verdict = current === null ? this.verdictOf(stages, isCancelled) : null;
-    const outcome = this.failure
-      ? 'Failed'
-      : isCancelled
-        ? 'Interrupted'
-        : verdict === 'passed'
-          ? 'Passed'
-          : 'Incomplete';
     const omissions = this.failure === null ? this.notChecked() : [];
+    const remarks = omissions.flatMap(({ text, isGap, isInVerdict }) => (isGap && !isInVerdict ? text : []));
+    const warnings = [...this.warnings, ...remarks];
     const report = {
-      verdict,
-      ...(verdict === null ? { text: '' } : verdictWords(outcome, this.reasonFor(verdict, stages, isCancelled))),
+      ...(current === null
+        ? concludeTest({ ...this.findings(stages, isCancelled), warnings }, {}, null)
+        : { verdict: null, text: '' }),
       stages,
       ...(this.traces && { traces: this.traces }),
       reached: this.coverage.total,
@@ -176,8 +166,13 @@ export class TestTally {
     return Math.max(ROUNDS_NEEDED.least, runs ?? (this.aimsAtPhases ? ROUNDS_NEEDED.contests : 0));
   }
 
-  private get missingLabels(): string | null {
-    return this.request.mode === 'lock-step' ? missingLabels([...this.checked], this.sort) : null;
+  private get ruleGaps(): Gap[] {
+    return ruleGaps([...this.checked], this.sort, 'search');
+  }
+
+  /** A correct program can rule out the situation of a trace, as with other quorums, but not of most. */
+  private get lacksTraces(): boolean {
+    return this.tracesThat('not played').length > this.tracesThat('passed').length;
   }
 
   /** What has ended the test. */
@@ -252,28 +247,48 @@ export class TestTally {
     return rounds === 0 ? line('not run') : line('undecided', `${text}, but not every stage finished`);
   }
 
-  private verdictOf(stages: readonly StageReport[], isCancelled: boolean): TestVerdict {
-    if (this.failure === null)
-      return !this.isFlooded && !isCancelled && stages.every(isFine) && this.rounds >= this.roundsNeeded
-        ? 'passed'
-        : 'incomplete';
-    const check = this.failure.finding?.violation.check;
-    if (check === undefined) return 'not-deterministic';
-    if (check === LIVENESS || check === RECOVERY) return 'no-service';
-    return check === NO_EXCEPTION ? 'program-failed' : 'violation';
+  private findings(stages: readonly StageReport[], interrupted: boolean): TestFindings {
+    if (this.failure !== null) {
+      const verdict = failedVerdict(this.failure.finding?.violation.check);
+      return failedWith(verdict, this.reasonFor(verdict, stages));
+    }
+    const passed = `no violation was found, and the program ${this.isStore ? 'serves' : 'decides'}. This is a test, not a proof`;
+    const shortfall = interrupted ? 'no violation was found so far' : this.shortfall(stages);
+    // What a test that fell short has not checked may only have lacked the rounds.
+    if (shortfall === null) {
+      const notes = this.ruleGaps.length > 0 ? [HOW_TO_LABEL] : [];
+      return { failed: null, passed, notes, gaps: [...this.ruleGaps, ...this.unjudged()] };
+    }
+    const notes = this.flood && !interrupted ? [this.flood] : [];
+    return { failed: null, passed, notes, gaps: [{ text: shortfall }], interrupted };
   }
 
-  private reasonFor(verdict: TestVerdict, stages: readonly StageReport[], isCancelled: boolean): string {
+  /** Says which rounds a pass lacks; null if none. */
+  private shortfall(stages: readonly StageReport[]): string | null {
+    if (!this.isFlooded && stages.every(isFine) && this.rounds >= this.roundsNeeded) return null;
+    if (this.flood)
+      return `no violation was found, but ${this.isFlooded ? 'the test was stopped early' : 'too few rounds reached a verdict'}`;
+    return stages.every(isFine) || (this.request.runs ?? Infinity) < this.roundsNeeded
+      ? `no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}`
+      : `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? `Allow more ${this.lacking}`}`;
+  }
+
+  /** The traces and rounds that have no verdict. */
+  private unjudged(): Gap[] {
+    const { undecided } = this;
+    const gaps: (Gap | false)[] = [
+      this.lacksTraces && {
+        text: `${this.tracesThat('not played').length} of the ${this.traces!.length} classic traces could not be played`,
+        requirement: this.ruleGaps.length > 0 ? 'requireLabels' : 'requireComplete',
+      },
+      undecided > 0 && { text: `${plural(undecided, 'round')} reached no verdict`, requirement: 'requireComplete' },
+    ];
+    return gaps.filter((one) => one !== false);
+  }
+
+  private reasonFor(verdict: Failed, stages: readonly StageReport[]): string {
     const texts = this.isStore ? verdictTexts : clientlessTexts;
-    if (verdict === 'incomplete' && !isCancelled && this.flood)
-      return `no violation was found, but ${this.isFlooded ? 'the test was stopped early' : 'too few rounds reached a verdict'}.\n${this.flood}`;
-    if (verdict === 'incomplete' && !isCancelled)
-      return stages.every(isFine) || (this.request.runs ?? Infinity) < this.roundsNeeded
-        ? `no violation was found in ${plural(this.rounds, 'round')}, but a pass needs ${this.roundsNeeded}. Allow more ${this.lacking}.`
-        : `${INCOMPLETE} ${this.lab?.adviceIfIncomplete ?? `Allow more ${this.lacking}.`}`;
-    if (verdict === 'passed' && this.missingLabels) return `${texts.passed}\n${this.missingLabels}`;
-    if (this.failure === null) return isCancelled ? 'no violation was found so far.' : texts[verdict];
-    const { stage, finding, text = '' } = this.failure;
+    const { stage, finding, text = '' } = this.failure!;
     if (verdict === 'program-failed' && firstFailure(finding!.run)?.exception) return PROGRAM_HAS_ERROR;
     if (finding?.violation.check === RECOVERY)
       return this.namesLaggard ? 'a server does not catch up.' : 'the cluster does not recover.';
@@ -304,10 +319,12 @@ export class TestTally {
       ...(rounds > (flood ? undecided : 0) ? uncheckedChecks(checked, sort) : []).map(({ name, text }) => ({
         text,
         isGap: owed.includes(name),
+        isInVerdict: this.ruleGaps.length > 0,
       })),
       unplayed.length > 0 && {
-        text: `These traces were not played to their end: ${unplayed.join(', ')}. ${this.missingLabels ? NOT_LABELLED : NOT_PLAYED}`,
-        isGap: this.missingLabels !== null || this.tracesThat('passed').length === 0,
+        text: `These traces were not played to their end: ${unplayed.join(', ')}. ${this.ruleGaps.length > 0 ? NOT_LABELLED : NOT_PLAYED}`,
+        isGap: this.ruleGaps.length > 0 || this.lacksTraces,
+        isInVerdict: true,
       },
       ...(this.isStore ? this.coverage.notChecked() : []),
       untried.length > 0 && limit(`These faults were not tried: ${untried.join(', ')}.`),
@@ -317,10 +334,20 @@ export class TestTally {
         rounds >= this.roundsNeeded &&
         !flood &&
         limit(`The test had only ${plural(rounds, 'round')}. Many bugs need more: allow more ${this.lacking}.`),
-      undecided > 0 && gap(`In ${plural(undecided, 'round')}, a check reached its limit without a verdict.${hint}`),
+      undecided > 0 && {
+        ...gap(`In ${plural(undecided, 'round')}, a check reached its limit without a verdict.${hint}`),
+        isInVerdict: true,
+      },
     ];
     return omissions.filter((one) => typeof one === 'object');
   }
+}
+
+/** @param check the check that a round has failed; without one, two processes have answered differently */
+function failedVerdict(check: string | undefined): Failed {
+  if (check === undefined) return 'not-deterministic';
+  if (check === LIVENESS || check === RECOVERY) return 'no-service';
+  return check === NO_EXCEPTION ? 'program-failed' : 'violation';
 }
 
 const isFine = ({ state }: StageReport): boolean => state === 'passed' || state === 'skipped';

@@ -3,6 +3,11 @@ import { listText } from '#protocols/kit/face/listing.ts';
 import { labelChecks } from '../labels/unchecked.ts';
 import type { ProgramSort } from './unchecked.ts';
 
+export const HOW_TO_LABEL = [
+  'Without labels, an unsafe Paxos can go unnoticed. Say in meaning(body) what each of your messages stands for:',
+  '  if body["type"] == "ask": return {"type": "prepare", "ballot": body["n"]}',
+].join('\n');
+
 /**
  * Returns the gaps for `decide`: one if a program that decides values lacks the labels for some rule, else none.
  * @param checked the checks that the program's labels allowed

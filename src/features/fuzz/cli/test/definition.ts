@@ -1,6 +1,6 @@
 import { ROUNDS_NEEDED, TEST_SECONDS } from '#features/fuzz/test/stages.ts';
 import { count, folder, seconds, UsageError } from '#session/terminal/options/values.ts';
-import { flag, option, defineCommand, type RequestOf } from '#session/terminal/options/declare.ts';
+import { flag, option, defineCommand, requirement, type RequestOf } from '#session/terminal/options/declare.ts';
 import { clientsOption, faultOptions, faultsOf, overTransport } from '../faults.ts';
 import {
   clusterOptions,
@@ -18,7 +18,7 @@ export const testDefinition = defineCommand(
     name: 'test',
     summary: 'Test your program with partitions, loss and crashes',
     details:
-      'It exits with 0 only if no check fails and the program serves after every fault. The first finding is explained and saved.',
+      'It exits with 0 only if every check was made, none failed, and the program serves after every fault. The first finding is explained and saved.',
     options: {
       ...programOptions,
       seconds: option(
@@ -34,6 +34,8 @@ export const testDefinition = defineCommand(
       seed: option(seedValue, 'seed of the faults', 1),
       out: option(folder, 'save a finding in DIR; by default in a temporary folder'),
       threads,
+      ...requirement('requireLabels', 'a program that decides values without the labels for the rules of Paxos'),
+      ...requirement('requireComplete', 'rounds that reached no verdict, or classic traces that could not be played'),
       strict,
       json: flag('print JSON Lines: one object per stage, then the summary'),
     },

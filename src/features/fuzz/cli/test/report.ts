@@ -1,6 +1,7 @@
 import { coverageText } from '#features/fuzz/test/coverage.ts';
-import { reportLists, type StageReport, type TestReport } from '#features/fuzz/test/report.ts';
+import { reportLists, type StageReport } from '#features/fuzz/test/report.ts';
 import type { ProgramMode } from '#protocols/program/config.ts';
+import { asFlag } from '#scenario/judge/verdict.ts';
 import { plural } from '#util/plural.ts';
 import type { SavedFinding } from '../finding-files.ts';
 import { findingSummary } from '../follow-up.ts';
@@ -11,7 +12,7 @@ import type { ParsedTestOptions } from './definition.ts';
 import { followUpText, findingNotices } from '../fuzz/finding-notices.ts';
 import { noticesInto } from '#features/programs/cli/launch.ts';
 import { printedNotices } from '#features/programs/cli/notices.ts';
-import type { TestListener } from './stages.ts';
+import type { FinalReport, TestListener } from './stages.ts';
 import type { LabProgress } from '../../job.ts';
 
 const indented = (lines: readonly string[]): string => lines.join('\n').replaceAll(/^/gm, '  ');
@@ -22,6 +23,7 @@ export class TestPrinter implements TestListener {
   readonly #warned: string[] = [];
   readonly notices = noticesInto(this.#warned, printedNotices);
   readonly findingNotices = findingNotices;
+  readonly spell = asFlag;
   readonly #options: ParsedTestOptions;
   readonly #begun = performance.now();
   #mode: ProgramMode | null = null;
@@ -47,10 +49,11 @@ export class TestPrinter implements TestListener {
     );
   }
 
-  end(report: TestReport, saved: SavedFinding | null): void {
-    const { stages, text, unchecked, warnings } = report;
+  end(report: FinalReport, saved: SavedFinding | null, notes: readonly string[]): void {
+    const { stages, conclusion, unchecked, warnings } = report;
     clearProgress();
     this.#printEnded(stages);
+    if (saved?.problem) warn(saved.problem);
     if (this.#options.json) write(`${JSON.stringify(this.#summary(report, saved))}\n`);
     else {
       const explanation = saved?.finding.violation.text ?? '';
@@ -60,11 +63,10 @@ export class TestPrinter implements TestListener {
         ...reportLists({ unchecked, warnings: others }).map(({ title, items }) => `${title}:\n${indented(items)}`),
         explanation.replaceAll('\n', '\n  '),
         saved && followUpText(saved).trimEnd(),
-        text,
+        [...notes, conclusion.text].join('\n'),
       ];
       write(`\n${parts.filter(Boolean).join('\n\n')}\n`);
     }
-    if (saved?.problem) warn(saved.problem);
   }
 
   /** @returns the first stage that has not ended */
@@ -78,7 +80,7 @@ export class TestPrinter implements TestListener {
     return undefined;
   }
 
-  #summary(report: TestReport, saved: SavedFinding | null): object {
+  #summary(report: FinalReport, saved: SavedFinding | null): object {
     const { program, seed } = this.#options;
     const finding = saved && findingSummary(saved);
     const seconds = rounded((performance.now() - this.#begun) / 1000);

@@ -1,18 +1,13 @@
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import { wallClockFaults } from '#features/fuzz/test/stages.ts';
-import type { TestReport, TestVerdict } from '#features/fuzz/test/report.ts';
+import { concludeTest, failedWith } from '#features/fuzz/test/conclusion.ts';
+import type { TestReport, TestEnding } from '#features/fuzz/test/report.ts';
 import type { TestRequest } from '#features/fuzz/test/test.ts';
 import { realClock } from '#session/jobs/real-clock.ts';
 import { StartFailure } from '#features/programs/processes/probe.ts';
-import {
-  EXIT_DIVERGED,
-  EXIT_INTERRUPTED,
-  EXIT_OK,
-  EXIT_PROGRAM,
-  EXIT_UNKNOWN,
-  EXIT_VIOLATION,
-} from '#session/launch/exit-codes.ts';
+import { EXIT_INTERRUPTED, exitCodeFor } from '#session/launch/exit-codes.ts';
+import type { Requirement } from '#scenario/judge/verdict.ts';
 import { PROGRAM, type ProgramMode } from '#protocols/program/config.ts';
 import { Refusal } from '#util/refusal.ts';
 import { runJob } from '#session/jobs/run-job.ts';
@@ -21,27 +16,25 @@ import { UsageError } from '#session/terminal/options/values.ts';
 import { FindingFiles, TEMPORARY, type SavedFinding, type FindingNotices } from '../finding-files.ts';
 import { noticesInto, withProgram, type ProgramNotices } from '#features/programs/cli/launch.ts';
 import type { ParsedTestOptions } from './definition.ts';
-import { strictExitCode } from '#session/terminal/run/conclude.ts';
 import { workerFile } from '#session/terminal/worker-file.ts';
 import type { LabProgress } from '../../job.ts';
 
-const exitCodes: Record<TestVerdict, number> = {
-  passed: EXIT_OK,
-  violation: EXIT_VIOLATION,
-  'no-service': EXIT_UNKNOWN,
-  incomplete: EXIT_UNKNOWN,
-  'program-failed': EXIT_PROGRAM,
-  'not-deterministic': EXIT_DIVERGED,
-};
+/** The report of a test that has ended, as `--json` has it. */
+export type FinalReport = Omit<TestReport, keyof TestEnding> & Omit<TestEnding, 'findings'>;
 
 export interface TestListener {
   begin?(mode: ProgramMode): void;
   progress?(progress: LabProgress): void;
-  end(report: TestReport, saved: SavedFinding | null): void;
+  end(report: FinalReport, saved: SavedFinding | null, notes: readonly string[]): void;
+  /** How the user switches a requirement off. */
+  readonly spell: (requirement: Requirement) => string;
   readonly notices: ProgramNotices;
   /** Without these, a finding is saved only after shrinking. */
   readonly findingNotices?: FindingNotices;
 }
+
+/** Concludes the test. @returns the exit code */
+type Ending = (report: Omit<TestReport, 'verdict' | 'text'>, saved: SavedFinding | null) => number;
 
 /** @returns the exit code */
 export async function runTest(
@@ -56,12 +49,14 @@ export async function runTest(
   const cluster = { nodes: nodes ?? PROGRAM_NODES_DEFAULT, firstName: program.firstName, signal };
   const warned: string[] = [];
   const notices = noticesInto(warned, listener.notices);
-  const end: TestListener['end'] = (report, saved) => {
-    warned.push(...report.warnings);
-    listener.end(report, saved);
+  const end: Ending = ({ findings, ...report }, saved) => {
+    const warnings = [...warned, ...(findings!.warnings ?? [])];
+    const { verdict, text, conclusion } = concludeTest({ ...findings!, warnings }, options, listener.spell);
+    listener.end({ ...report, verdict, text, conclusion }, saved, findings!.notes);
+    return exitCodeFor(conclusion);
   };
   try {
-    const code = await withProgram(
+    return await withProgram(
       launch,
       cluster,
       ({ traits, start }) => {
@@ -94,13 +89,11 @@ export async function runTest(
       },
       notices,
     );
-    return options.strict ? strictExitCode(code, warned) : code;
   } catch (error) {
     if (signal.aborted && error instanceof Refusal) return EXIT_INTERRUPTED;
     if (!(error instanceof StartFailure)) throw error;
-    const text = `Failed: the program did not start. ${error.brief}`;
-    listener.end({ verdict: 'program-failed', text, stages: [], unchecked: [], warnings: [] }, null);
-    return EXIT_PROGRAM;
+    const findings = failedWith('program-failed', `the program did not start. ${error.brief}`);
+    return end({ findings, stages: [], unchecked: [], warnings: [] }, null);
   }
 }
 
@@ -109,7 +102,7 @@ async function runStages(
   options: ParsedTestOptions,
   files: FindingFiles,
   listener: TestListener,
-  end: TestListener['end'],
+  end: Ending,
   signal: AbortSignal,
 ): Promise<number> {
   const outcome = await runJob(new TestPlan(request, realClock.now), {
@@ -123,11 +116,10 @@ async function runStages(
       else files.latest = news.finding;
     },
   });
-  // Only the window shows the words apart.
-  const { words: _words, ...report } = outcome.progress.test!;
+  const report = outcome.progress.test!;
   // A finding that new processes did not repeat shows only that the program is not deterministic.
   // If floods ended the test, a later round's finding would depend on the number of threads.
   const finding = report.verdict === 'not-deterministic' || report.verdict === 'incomplete' ? null : files.latest;
-  end(report, finding && (await files.save(finding)));
-  return signal.aborted && !outcome.complete ? EXIT_INTERRUPTED : exitCodes[report.verdict!];
+  const interrupted = signal.aborted && !outcome.complete;
+  return end({ ...report, findings: { ...report.findings!, interrupted } }, finding && (await files.save(finding)));
 }

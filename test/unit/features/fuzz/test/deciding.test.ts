@@ -98,7 +98,7 @@ describe('a finding in a deciding program', () => {
     ['The learner must count these votes', [['this.learn(value);', '']]],
   ])('says where an unfinished program stops: %s', (text, edits, file) => {
     const { finding, report, runs } = countedTest(decreePrograms(edits, file), ONE);
-    expect([runs, report.text]).toEqual([1, 'Failed: the program does not decide.']);
+    expect([runs, report.text]).toEqual([1, 'Incomplete: the program does not decide.']);
     expect(finding!.violation.text).toContain(text);
   });
 

@@ -1,9 +1,11 @@
-/** Which omissions of a test are warnings, and so fail `--strict`. */
+/** Which omissions of a test leave it incomplete, and which are warnings, and so fail `--strict`. */
 import { expect, it } from 'vitest';
 import { usualFaults, type ProgramTarget } from '#features/fuzz/program/target.ts';
+import { concludeTest } from '#features/fuzz/test/conclusion.ts';
 import { reportLists } from '#features/fuzz/test/report.ts';
 import { TestTally } from '#features/fuzz/test/tally.ts';
 import type { RoundResult } from '#features/fuzz/test/test.ts';
+import { asFlag, type Demands } from '#scenario/judge/verdict.ts';
 
 const COMMITS = ['Agreement', 'Durability'];
 const RAFT = [...COMMITS, 'ElectionSafety', 'LogMatching', 'LeaderCompleteness', 'TermNeverFalls'];
@@ -43,12 +45,30 @@ it.each<[...Case, string]>([
   ['a Raft that reports no log', {}, { checked: RAFT.filter((name) => name !== 'LogMatching') }, 'LogMatching was not'],
   ['a Paxos store without labels', {}, { checked: COMMITS, sort: 'paxos' }, 'PromiseKept was not'],
   ['a store whose recovery is unknown', {}, { checked: RAFT, recovery: 'needed' }, 'could not tell'],
-  ['a Paxos without labels', ONE, { checked: DECREE.slice(-2), traces: traces('not played') }, 'PromiseKept was not'],
-  ['a Paxos that no trace fits', ONE, { checked: DECREE, traces: traces('not played') }, 'not played'],
 ])('%s passes with a warning, which is shown once', (_, target, result, text) => {
   const report = reportOf(target, result);
   const lists = reportLists(report);
   expect([report.verdict, report.warnings[0]]).toEqual(['passed', expect.stringContaining(text)]);
   expect(lists.at(-1)).toEqual({ title: 'Not checked', items: report.warnings });
   expect(lists.flatMap(({ items }) => items).sort()).toEqual(report.unchecked.toSorted());
+  expect(concludeTest(report.findings!, { strict: true }, asFlag).conclusion).toMatchObject({
+    state: 'incomplete',
+    text: expect.stringMatching(new RegExp(`^Incomplete: --strict .*${text}`)),
+  });
+});
+
+it.each<[string, Partial<RoundResult>, Demands, string]>([
+  ['no labels', { checked: DECREE.slice(-2), traces: traces('not played') }, { requireLabels: false }, 'labels'],
+  ['some labels', { checked: DECREE.slice(2), traces: traces('passed') }, { requireLabels: false }, 'labels'],
+  [
+    'few traces that fit',
+    { checked: DECREE, traces: traces('passed', 'not played', 'not played') },
+    { requireComplete: false },
+    'complete',
+  ],
+])('a Paxos with %s is incomplete, unless an option accepts that', (_, result, demands, flag) => {
+  const { verdict, findings } = reportOf(ONE, result);
+  expect(verdict).toBe('incomplete');
+  expect(concludeTest(findings!, {}, asFlag).conclusion.text).toMatch(new RegExp(`give --no-require-${flag}\\.$`));
+  expect(concludeTest(findings!, { ...demands, strict: true }, asFlag).text).toMatch(/^Passed: .* Accepted: /);
 });

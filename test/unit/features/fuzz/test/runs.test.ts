@@ -6,6 +6,7 @@ import type { MeasuredTiming } from '#features/fuzz/program/timing.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import type { RoundResult, TestRequest, TestRound } from '#features/fuzz/test/test.ts';
 import type { Finding } from '#features/search/job.ts';
+import { labelChecks } from '#protocols/program/labels/unchecked.ts';
 
 const REQUEST: TestRequest = {
   ...{ type: 'test', protocol: 'program', mutant: null, mode: 'lock-step', seed: 1, seconds: 60 },
@@ -15,7 +16,7 @@ const timing = { traffic: {} } as MeasuredTiming;
 const resultOf = ({ stage }: TestRound): RoundResult =>
   stage === 'classic traces'
     ? { state: 'passed', traces: [{ name: 'own-value', state: 'passed' }] }
-    : { state: 'passed', timing, commands: ['cut', 'packet', 'crash'] };
+    : { state: 'passed', timing, commands: ['cut', 'packet', 'crash'], checked: labelChecks.map(({ name }) => name) };
 
 /** Of the rounds that run at once, the latest ends first. */
 function played(
@@ -82,9 +83,9 @@ describe.each([1, 4])('floods on %i threads', (threads) => {
     expect(played({ runs: 30 }, 1, threads, { 11: 'Agreement' }, [9, 10, 12]).verdict).toBe('violation');
   });
 
-  it('only warn if they are rare', () => {
+  it('leave the test incomplete if they are rare', () => {
     const { verdict, warnings } = played({ runs: 30 }, 1, threads, {}, [10, 15, 25]);
-    expect([verdict, warnings.at(-1)]).toEqual(['passed', expect.stringMatching(/^In 3 rounds.*A flood\.$/)]);
+    expect([verdict, warnings.at(-1)]).toEqual(['incomplete', expect.stringMatching(/^In 3 rounds.*A flood\.$/)]);
   });
 });
 

@@ -99,15 +99,15 @@ describe('the traces of a test', SLOW, () => {
     expect([exitWith(COMMONEST), exitWith()]).toEqual([6, 0]);
   });
 
-  it('are not played without labels, which neither fails nor passes them', () => {
+  it('are not played without labels, which leaves the test incomplete', () => {
     const { report } = traced(UNLABELLED, {}, { limit: 20 });
     expect(report.traces!.map(({ state }) => state)).toEqual(Object.keys(mistakeTraces).map(() => 'not played'));
-    expect([report.stages[0]!.state, report.verdict]).toEqual(['skipped', 'passed']);
+    expect([report.stages[0]!.state, report.verdict]).toEqual(['skipped', 'incomplete']);
     expect(report.unchecked.join()).toContain('not played to their end: promise-not-saved');
     expect(report.unchecked.join()).not.toContain('another way');
     expect(report.warnings.join()).toMatch(/^PromiseKept was not checked.*LearnedChosen.*not played to their end/);
     expect(report.text).toMatch(
-      /^Passed.*\nNone of the five rules.*\n.*meaning\(body\).*\n.*return \{"type": "prepare"/,
+      /^Incomplete: none of the five rules.*traces could not be played\.\n.*meaning\(body\).*\n.*return \{"type": "prepare"/,
     );
   });
 
@@ -121,6 +121,7 @@ describe('the traces of a test', SLOW, () => {
       'vote-not-saved',
       'ballot-reused-after-restart',
       'commonest-vote',
+      'decision-erases-vote',
     ]);
   });
 });
