@@ -15,6 +15,7 @@ import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
 import {
   ENGINE_ALL_VIOLATIONS,
   ENGINE_DECODES_ON_DEMAND,
+  ENGINE_FORGETS_NOTHING,
   ENGINE_REWORDED,
   ENGINE_REWORDED_VIOLATIONS,
 } from '#protocols/kit/engine.ts';
@@ -42,6 +43,15 @@ import { withoutNames } from '#util/names.ts';
 /** After so many violations, a run reports only the first of each check that has not failed yet. */
 export const VIOLATIONS_MAX = 100;
 
+interface MonitorRules {
+  /** Whether a step reports every violation, and not only each checker's first. */
+  readonly reportsAll: boolean;
+  /** Whether the checkers drop old history. */
+  readonly forgets: boolean;
+  /** Whether to report every different violation, without `VIOLATIONS_MAX` or the limit of one per check and slot. */
+  readonly isExhaustive?: boolean;
+}
+
 interface TrackedPacket {
   readonly from: NodeId;
   readonly message: unknown;
@@ -60,13 +70,16 @@ interface MonitorData {
 /**
  * Creates a run's monitor, or returns null if the protocol has no checkers.
  * @param saved a result of `save` to resume from; omit at the start of a run
- * @param reportsAll false keeps only the violations that released engines record
+ * @param rules by default those of the run's engine, whose violations are events
  */
 export function createMonitor(
   header: Omit<RunHeader, 'script'>,
   protocol: AnyProtocol,
   saved?: unknown,
-  reportsAll = header.engine >= ENGINE_ALL_VIOLATIONS,
+  rules: MonitorRules = {
+    reportsAll: header.engine >= ENGINE_ALL_VIOLATIONS,
+    forgets: header.engine < ENGINE_FORGETS_NOTHING,
+  },
 ): Monitor | null {
   // A checker may leave the listing of its checks to another.
   const checkers = checkersOf(protocol.name).filter(
@@ -74,13 +87,14 @@ export function createMonitor(
   );
   return checkers.length === 0
     ? null
-    : new RunMonitor(header, protocol, checkers, reportsAll, saved as MonitorData | undefined);
+    : new RunMonitor(header, protocol, checkers, rules, saved as MonitorData | undefined);
 }
 
 class RunMonitor implements Monitor {
   /** The run's engine version, which selects the wording of violations (src/protocols/kit/engine.ts). */
   private readonly engine: number;
   private readonly reportsAll: boolean;
+  private readonly isExhaustive: boolean;
   private readonly disaster: string;
   private readonly only: readonly string[] | undefined;
   private readonly checkers: readonly AnyChecker[];
@@ -108,17 +122,18 @@ class RunMonitor implements Monitor {
     header: Omit<RunHeader, 'script'>,
     protocol: AnyProtocol,
     checkers: readonly AnyChecker[],
-    reportsAll: boolean,
+    { reportsAll, forgets, isExhaustive = false }: MonitorRules,
     saved?: MonitorData,
   ) {
     this.reportsAll = reportsAll;
+    this.isExhaustive = isExhaustive;
     this.disaster = disasterOf(protocol.name);
     this.only = chosenChecks(header);
     this.engine = header.engine;
     this.checkers = checkers;
     this.facts = checkers.map((checker, i) => {
       return saved === undefined
-        ? checker.create(foundersOf(header), header.config, header.engine)
+        ? checker.create(foundersOf(header), header.config, header.engine, forgets)
         : checker.fork(saved.facts[i]);
     });
     this.checksSend = protocol.messages.map(
@@ -361,9 +376,9 @@ class RunMonitor implements Monitor {
   }
 
   private reportOne(violation: Violation): void {
-    const name = `${violation.check} ${violation.slot}`;
+    const name = `${violation.check} ${violation.slot}${this.isExhaustive ? ` ${violation.text}` : ''}`;
     const isFull = this.reported.size >= VIOLATIONS_MAX && (!this.reportsAll || this.failed.has(violation.check));
-    if (isFull || this.reported.has(name)) return;
+    if ((isFull && !this.isExhaustive) || this.reported.has(name)) return;
     this.reported.add(name);
     this.failed.add(violation.check);
     const { ofEngine3, ofEngine4, ofEngine7, upToEngine8, ...told } = violation;

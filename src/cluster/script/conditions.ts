@@ -7,6 +7,8 @@ import type { NamedRank, Pattern, PledgePattern } from './patterns.ts';
 import { namesOperation } from './named-value.ts';
 import { looksSame } from '../world/same-text.ts';
 import { Reader } from '#util/codec.ts';
+import { getPaged } from '#util/paged.ts';
+import { getSorted, withSorted } from '#util/sorted-map.ts';
 import type { Pledge } from './pledges.ts';
 import { FactTracker, type EventFacts } from './event-facts.ts';
 
@@ -22,7 +24,7 @@ export class Observer extends FactTracker {
     if (event.type !== 'apply' || event.by !== 'snapshot' || !this.isExact) return [];
     const { chosen, taken } = this.state;
     return Array.from({ length: event.to - event.from + 1 }, (_, i) => event.from + i).flatMap((slot) => {
-      const value = (chosen.get(slot) ?? taken.get(slot))?.[0];
+      const value = (getPaged(chosen, slot) ?? getPaged(taken, slot))?.[0];
       return value === undefined ? [] : { slot, value };
     });
   }
@@ -58,10 +60,11 @@ export class Observer extends FactTracker {
 
   /** Whether this event is the first in which the slot or node matches for the waiting condition. */
   private countsOnce(waiter: string, subject: number, pattern: Pattern, { seq }: RunEvent): boolean {
-    const { counted } = this.state;
+    const { state } = this;
     const key = `${waiter} ${subject} ${JSON.stringify(pattern)}`;
-    if (!counted.has(key)) counted.set(key, seq);
-    return counted.get(key) === seq;
+    const first = getSorted(state.counted, key);
+    if (first === undefined) state.counted = withSorted(state.counted, key, seq);
+    return (first ?? seq) === seq;
   }
 
   /** `a node` is any server, but no client. */

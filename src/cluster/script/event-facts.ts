@@ -1,8 +1,9 @@
 /** Follows a run, and derives what each event means: a new leader, a chosen value, a healed network. */
 import { compareRanks, NO_RANK } from '#protocols/kit/votes/rank.ts';
-import { ENGINE_EXACT_CONDITIONS, ENGINE_LOOKS_SAME } from '#protocols/kit/engine.ts';
+import { ENGINE_EXACT_CONDITIONS, ENGINE_FORGETS_NOTHING, ENGINE_LOOKS_SAME } from '#protocols/kit/engine.ts';
 import type { AnyProtocol, NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 import type { LogDecision } from '#protocols/kit/votes/log-votes.ts';
+import { getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { conditionsOf } from '../network/faults/conditions.ts';
 import { directionKey, directionOf } from '../network/topology.ts';
 import { foundersOf } from '../setup/deployment.ts';
@@ -50,6 +51,7 @@ export class FactTracker {
   protected readonly usesLooksSame: boolean;
   protected readonly reader: VoteReader<unknown> | null;
   protected readonly isExact: boolean;
+  private readonly forgets: boolean;
   protected readonly facts: EventFacts = {
     packet: null,
     news: [],
@@ -75,9 +77,10 @@ export class FactTracker {
     this.leading = protocol.leaders ? null : messages.findIndex(({ family }) => family === 'phase2');
     this.usesLooksSame = run.engine >= ENGINE_LOOKS_SAME;
     this.isExact = !drivesRun || run.engine >= ENGINE_EXACT_CONDITIONS;
+    this.forgets = drivesRun && run.engine < ENGINE_FORGETS_NOTHING;
     this.reader = readerOf(run.protocol);
     this.state = copyOf(
-      state ?? emptyState(run, this.usesLooksSame ? (this.isExact ? foundersOf(run) : run.nodes) : null),
+      state ?? emptyState(run, this.usesLooksSame ? (this.isExact ? foundersOf(run) : run.nodes) : null, this.forgets),
     );
   }
 
@@ -153,7 +156,7 @@ export class FactTracker {
         }
         if (!addSlotValue(state.chosen, event)) break;
         meaning.news = [event];
-        meaning.conflict = state.chosen.get(event.slot)!.length > 1;
+        meaning.conflict = getPaged(state.chosen, event.slot)!.length > 1;
         break;
       case 'members':
         if (state.members !== null && event.slot <= state.members.slot) break;
@@ -194,7 +197,7 @@ export class FactTracker {
     this.facts.conflict =
       event.type === 'violation' &&
       event.check === 'Agreement' &&
-      (!this.isExact || (this.state.taken.get(event.slot)?.length ?? 0) < 2);
+      (!this.isExact || (getPaged(this.state.taken, event.slot)?.length ?? 0) < 2);
     const records = this.reader!.labels ? labelledBy(this.reader, event) : savedBy(this.state.saves, event);
     if (records === null || !('node' in event)) return;
     if (this.isExact && event.type !== 'label') this.writeDisk(event.node!, records, event.type === 'given');
@@ -211,12 +214,13 @@ export class FactTracker {
 
   /** Records a value that is chosen or believed chosen. Returns true if it is a new rival to an earlier value. */
   private conflicts(one: EventFacts['news'][number]): boolean {
-    return addSlotValue(this.state.taken, one) && this.state.taken.get(one.slot)!.length > 1;
+    return addSlotValue(this.state.taken, one) && getPaged(this.state.taken, one.slot)!.length > 1;
   }
 
   private writeDisk(node: NodeId, records: readonly Saved[], isGiven: boolean): void {
     const { disks, lies } = this.state;
-    if (!disks.has(node)) disks.set(node, createNodeDisk());
+    // A protocol with leaders keeps its promise outside the slots, so old slots do not matter.
+    if (!disks.has(node)) disks.set(node, createNodeDisk(this.forgets || this.protocol.leaders));
     const isLying = lies.some((lie) => lie.node === node);
     writeNodeDisk(disks.get(node)!, this.reader!.slotOf, records, isLying);
     // A restart cannot lose the initial records as the last save.
@@ -266,13 +270,12 @@ export class FactTracker {
 
 /** Records a slot's value. @returns whether it is new */
 function addSlotValue(
-  known: Map<number, string[]>,
+  known: Paged<readonly string[]>,
   { slot, value }: { readonly slot: number; readonly value: string },
 ): boolean {
-  const values = known.get(slot);
-  if (values === undefined) known.set(slot, [value]);
-  else if (values.includes(value)) return false;
-  else values.push(value);
+  const values = getPaged(known, slot);
+  if (values?.includes(value)) return false;
+  setPaged(known, slot, values === undefined ? [value] : [...values, value]);
   return true;
 }
 

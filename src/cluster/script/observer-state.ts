@@ -6,7 +6,9 @@ import type { RunHeader } from '../setup/run.ts';
 import { forkNodeDisk, type NodeDisk } from '../world/node-disk.ts';
 import { createSaves, forkSaves, type PendingSaves } from '../disk/saves.ts';
 import { createVotes, forkVotes, type VoteCounts } from '../world/votes.ts';
-import type { Pledged } from './pledges.ts';
+import { createPledged, forkPledged, type Pledged } from './pledges.ts';
+import { createArchive, forkPaged, type Paged } from '#util/paged.ts';
+import { EMPTY_SORTED, type SortedMap } from '#util/sorted-map.ts';
 
 export type ObservedRun = Omit<RunHeader, 'script'>;
 
@@ -18,9 +20,9 @@ export interface ObservedPacket {
 
 export interface ObserverState {
   readonly packets: Map<number, ObservedPacket>;
-  readonly chosen: Map<number, string[]>;
+  readonly chosen: Paged<readonly string[]>;
   /** Each slot's values that were chosen or that a server believed chosen. */
-  readonly taken: Map<number, string[]>;
+  readonly taken: Paged<readonly string[]>;
   /** The tally of saved votes; null up to engine 3, where a value counts as chosen once a node learns it. */
   readonly votes: VoteCounts | null;
   readonly saves: PendingSaves;
@@ -44,15 +46,15 @@ export interface ObserverState {
   /** The faults that make a disk lie. */
   lies: readonly { readonly node: NodeId; readonly fault: string }[];
   /** The `seq` at which a slot or a node's promise or vote was counted, keyed by condition, slot or node, and pattern. */
-  readonly counted: Map<string, number>;
+  counted: SortedMap<string, number>;
 }
 
-export function emptyState(run: ObservedRun, nodes: readonly NodeId[] | null): ObserverState {
+export function emptyState(run: ObservedRun, nodes: readonly NodeId[] | null, forgets: boolean): ObserverState {
   return {
     packets: new Map(),
-    chosen: new Map(),
-    taken: new Map(),
-    votes: run.engine >= ENGINE_VOTES ? createVotes(run) : null,
+    chosen: createArchive(),
+    taken: createArchive(),
+    votes: run.engine >= ENGINE_VOTES ? createVotes(run, forgets) : null,
     saves: createSaves(),
     started: new Set(),
     members: nodes && { slot: 0, nodes, erased: [] },
@@ -60,10 +62,10 @@ export function emptyState(run: ObservedRun, nodes: readonly NodeId[] | null): O
     islands: 1,
     leader: null,
     leading: new Map(),
-    pledged: new Map(),
+    pledged: createPledged(forgets),
     disks: new Map(),
     lies: [],
-    counted: new Map(),
+    counted: EMPTY_SORTED,
   };
 }
 
@@ -71,19 +73,14 @@ export function copyOf(state: ObserverState): ObserverState {
   return {
     ...state,
     packets: new Map(state.packets),
-    chosen: copyOfValues(state.chosen),
-    taken: copyOfValues(state.taken),
+    chosen: forkPaged(state.chosen),
+    taken: forkPaged(state.taken),
     votes: state.votes && forkVotes(state.votes),
     saves: forkSaves(state.saves),
     started: new Set(state.started),
     cuts: new Set(state.cuts),
     leading: new Map(state.leading),
-    pledged: new Map(state.pledged),
+    pledged: forkPledged(state.pledged),
     disks: new Map([...state.disks].map(([node, disk]) => [node, forkNodeDisk(disk)])),
-    counted: new Map(state.counted),
   };
-}
-
-function copyOfValues(known: ReadonlyMap<number, readonly string[]>): Map<number, string[]> {
-  return new Map([...known].map(([slot, values]) => [slot, [...values]]));
 }

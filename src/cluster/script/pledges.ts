@@ -2,6 +2,7 @@
 import type { Json, NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 import { formatRank, isRank, type Rank } from '#protocols/kit/votes/rank.ts';
 import { withoutNames } from '#util/names.ts';
+import { createArchive, deletePaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 
 export type Pledge = { readonly rank: Rank } & (
   | { readonly type: 'promises' }
@@ -9,11 +10,27 @@ export type Pledge = { readonly rank: Rank } & (
   | { readonly type: 'accepts'; readonly slot: number; readonly command: Json }
 );
 
-/** The rank (such as a term) of each node's latest promise or vote, keyed by node, type and slot. */
-export type Pledged = Map<string, { readonly node: NodeId; readonly text: string }>;
+/** The rank (such as a term) of each node's latest promise or vote of each type in each slot. */
+export interface Pledged {
+  /** By node, and by `keyOf`. */
+  readonly texts: Map<NodeId, Paged<string>>;
+  /** In an engine that forgets, the pledges that it still has, oldest first; otherwise `null`. */
+  readonly order: Map<string, { readonly node: NodeId; readonly key: number }> | null;
+}
 
-/** The number of promises and votes remembered. The oldest are evicted first. */
+/** The number of promises and votes that an engine which forgets remembers. */
 const PLEDGED_MAX = 4_096;
+
+const TYPES: readonly Pledge['type'][] = ['promises', 'votes', 'accepts'];
+const keyOf = ({ type }: Pledge, slot: number): number => slot * TYPES.length + TYPES.indexOf(type);
+
+export function createPledged(forgets: boolean): Pledged {
+  return { texts: new Map(), order: forgets ? new Map() : null };
+}
+
+export function forkPledged({ texts, order }: Pledged): Pledged {
+  return { texts: new Map([...texts].map(([node, own]) => [node, forkPaged(own)])), order: order && new Map(order) };
+}
 
 /**
  * Records the promises and votes in a durable save, and returns the new ones.
@@ -27,13 +44,16 @@ export function takePledges(
   comparesValues: boolean,
 ): Pledge[] {
   const news: Pledge[] = [];
+  if (!pledged.texts.has(node)) pledged.texts.set(node, createArchive());
+  const texts = pledged.texts.get(node)!;
   const addIfNew = (pledge: Pledge, slot: number): void => {
-    const key = `${node} ${pledge.type} ${slot}`;
+    const key = keyOf(pledge, slot);
     const subject = 'to' in pledge ? pledge.to : 'command' in pledge && comparesValues ? pledge.command : '';
     const text = `${withoutNames(() => formatRank(pledge.rank))} ${JSON.stringify(subject)}`;
-    if (!isRank(pledge.rank) || pledged.get(key)?.text === text) return;
-    pledged.set(key, { node, text });
-    if (pledged.size > PLEDGED_MAX) pledged.delete(pledged.keys().next().value!);
+    if (!isRank(pledge.rank) || getPaged(texts, key) === text) return;
+    setPaged(texts, key, text);
+    pledged.order?.set(`${node} ${key}`, { node, key });
+    evictOldest(pledged);
     news.push(pledge);
   };
   for (const record of records) {
@@ -54,7 +74,15 @@ export function takePledges(
   return news;
 }
 
+function evictOldest({ texts, order }: Pledged): void {
+  if (order === null || order.size <= PLEDGED_MAX) return;
+  const [name, { node, key }] = order.entries().next().value!;
+  order.delete(name);
+  deletePaged(texts.get(node)!, key);
+}
+
 /** Forgets a node's promises and votes, because its disk has lost some. */
-export function forgetPledges(pledged: Pledged, node: NodeId): void {
-  for (const [key, pledge] of pledged) if (pledge.node === node) pledged.delete(key);
+export function forgetPledges({ texts, order }: Pledged, node: NodeId): void {
+  texts.delete(node);
+  for (const [name, pledge] of order ?? []) if (pledge.node === node) order!.delete(name);
 }

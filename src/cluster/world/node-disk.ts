@@ -1,5 +1,6 @@
 /** The world's copy of a node's disk, used to display a node that is down. It follows the rules of disk/disk.ts. */
 import type { Saved } from '#protocols/kit/protocol.ts';
+import { clearPaged, createArchive, deletePaged, forkPaged, pagedEntries, setPaged, type Paged } from '#util/paged.ts';
 import type { DiskAtStart } from '../events/events.ts';
 
 /** The number of slots remembered per node; the oldest are evicted. */
@@ -12,18 +13,22 @@ export interface NodeDisk {
   /** Records by slot. `others` holds those without a slot, by key. */
   readonly slots: Map<number, Saved>;
   readonly others: Map<string, Saved>;
+  /** The records evicted from `slots`; absent if they are forgotten. Only `durableRecordsOf` returns them. */
+  readonly older?: Paged<Saved>;
   /** The last save, which a restart can lose or tear. */
   last: readonly Saved[];
   /** The records that a lying disk has acknowledged but not synced. */
   readonly cache: Map<string, Saved>;
 }
 
-export function createNodeDisk(): NodeDisk {
-  return { slots: new Map(), others: new Map(), last: [], cache: new Map() };
+export function createNodeDisk(forgets = true): NodeDisk {
+  const disk: NodeDisk = { slots: new Map(), others: new Map(), last: [], cache: new Map() };
+  return forgets ? disk : { older: createArchive(), ...disk };
 }
 
-export function forkNodeDisk({ slots, others, last, cache }: NodeDisk): NodeDisk {
-  return { slots: new Map(slots), others: new Map(others), last, cache: new Map(cache) };
+export function forkNodeDisk({ slots, others, older, last, cache }: NodeDisk): NodeDisk {
+  const disk = { slots: new Map(slots), others: new Map(others), last, cache: new Map(cache) };
+  return older === undefined ? disk : { older: forkPaged(older), ...disk };
 }
 
 export function writeNodeDisk(disk: NodeDisk, slotOf: SlotOf, records: readonly Saved[], lies: boolean): void {
@@ -54,6 +59,7 @@ function loseAtRestart(disk: NodeDisk, slotOf: SlotOf, how: DiskAtStart): void {
   if (how === 'new' || how === 'erased') {
     disk.slots.clear();
     disk.others.clear();
+    if (disk.older !== undefined) clearPaged(disk.older);
   } else if (how === 'last-torn' && last.length > 0) {
     const torn = Math.floor(last.length / 2);
     for (const record of last.slice(0, torn)) put(disk, slotOf, record);
@@ -61,22 +67,27 @@ function loseAtRestart(disk: NodeDisk, slotOf: SlotOf, how: DiskAtStart): void {
   }
 }
 
-function put({ slots, others }: NodeDisk, slotOf: SlotOf, record: Saved): void {
+function put({ slots, others, older }: NodeDisk, slotOf: SlotOf, record: Saved): void {
   const slot = slotOf(record);
+  if (older !== undefined && slot > 0 && !slots.has(slot)) deletePaged(older, slot);
   if (slot === 0) {
     if (record.value === null) others.delete(record.key);
     else others.set(record.key, record);
   } else if (record.value === null) slots.delete(slot);
   else {
     slots.set(slot, record);
-    if (slots.size > SLOTS_MAX) slots.delete(slots.keys().next().value!);
+    if (slots.size <= SLOTS_MAX) return;
+    const oldest = slots.keys().next().value!;
+    if (older !== undefined) setPaged(older, oldest, slots.get(oldest)!);
+    slots.delete(oldest);
   }
 }
 
 export function durableRecordsOf(disk: NodeDisk, slotOf: SlotOf): readonly Saved[] {
   const now = forkNodeDisk(disk);
   for (const record of disk.last) put(now, slotOf, record);
-  return [...now.others.values(), ...now.slots.values()];
+  const older = now.older === undefined ? [] : Array.from(pagedEntries(now.older), ([, record]) => record);
+  return [...now.others.values(), ...older, ...now.slots.values()];
 }
 
 export function durableRecordAt(disk: NodeDisk, slotOf: SlotOf, slot: number): Saved | undefined {

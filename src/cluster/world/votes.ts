@@ -15,6 +15,7 @@ import {
 } from '#protocols/kit/votes/log-votes.ts';
 import type { Json, NodeId, Saved, VoteReader } from '#protocols/kit/protocol.ts';
 import { isQuorumMask, type QuorumSystem } from '#protocols/kit/votes/quorum.ts';
+import { createArchive, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { allKits } from '#protocols/kits.ts';
 import {
   EMPTY_SORTED,
@@ -28,7 +29,7 @@ import type { RunEvent } from '../events/events.ts';
 import type { RunHeader } from '../setup/run.ts';
 import { foundersOf } from '../setup/deployment.ts';
 
-/** The number of slots remembered; the oldest are evicted. */
+/** The number of slots in a count that forgets; the oldest are evicted. */
 const SLOTS_MAX = 600;
 
 /** The votes for one value in one rank (such as a term) of a slot. Immutable, so copies of the world share it. */
@@ -48,6 +49,8 @@ export interface VoteCounts {
   electorates: readonly { readonly from: number; readonly nodes: readonly NodeId[] }[];
   /** By slot and `rankKey`. A faulty leader may propose several commands in one rank; the latest vote comes first. */
   readonly slots: Map<number, SortedMap<number, readonly RankTally[]>>;
+  /** What a count that forgets nothing has instead of `slots`; otherwise `null`. */
+  readonly allSlots: Paged<SortedMap<number, readonly RankTally[]>> | null;
   /** The highest slot forgotten. */
   forgotten: number;
   /** For protocols whose servers vote for a whole log; `null` if slots are decided independently. */
@@ -58,9 +61,13 @@ const NONE: readonly LogDecision[] = [];
 const NO_SLOT = (): number => 0;
 const readers = new Map(allKits.map(({ machine: { name, votes } }) => [name, votes]));
 
-/** Returns `null` if the protocol has no vote reader. */
+/**
+ * Returns `null` if the protocol has no vote reader.
+ * @param forgets whether to keep only the latest slots, which is enough to show a run, but not to judge it
+ */
 export function createVotes(
   header: Pick<RunHeader, 'engine' | 'protocol' | 'nodes' | 'nonVoting' | 'config'>,
+  forgets = true,
 ): VoteCounts | null {
   const { protocol, config, engine } = header;
   const nodes = foundersOf(header);
@@ -72,13 +79,15 @@ export function createVotes(
     quorums: reader.quorums(config),
     electorates: [{ from: 0, nodes: reader.voters(config, nodes) }],
     slots: new Map(),
+    allSlots: forgets ? null : createArchive(),
     forgotten: 0,
-    log: reader.log === undefined ? null : createLogVotes(reader.voters(config, nodes), engine),
+    log: reader.log === undefined ? null : createLogVotes(reader.voters(config, nodes), engine, forgets),
   };
 }
 
 export function forkVotes(votes: VoteCounts): VoteCounts {
-  return { ...votes, slots: new Map(votes.slots), log: votes.log && forkLogVotes(votes.log) };
+  const { slots, allSlots, log } = votes;
+  return { ...votes, slots: new Map(slots), allSlots: allSlots && forkPaged(allSlots), log: log && forkLogVotes(log) };
 }
 
 export function readerOf(protocol: string): VoteReader<unknown> | null {
@@ -162,14 +171,17 @@ function countVote(
   const decided = wasDecided || isQuorumMask(votes.quorums, 2, eligible, voters);
   const counted = { rank, command: tally?.command ?? command, voters, decided };
   const others = tallies.filter((one) => one !== tally);
-  votes.slots.set(slot, withSorted(ranksOf(votes, slot), rankKey(rank), [counted, ...others]));
+  const ranks = withSorted(ranksOf(votes, slot), rankKey(rank), [counted, ...others]);
+  if (votes.allSlots === null) votes.slots.set(slot, ranks);
+  else setPaged(votes.allSlots, slot, ranks);
   if (votes.slots.size > SLOTS_MAX) forgetOne(votes);
   if (!decided || wasDecided) return null;
   const quorum = eligible.filter((one) => (voters & (1 << one)) !== 0);
   return { slot, rank, value: reader.valueOf(command), quorum, basis: { groups: [eligible], isTakeover: false } };
 }
 
-const ranksOf = ({ slots }: VoteCounts, slot: number) => slots.get(slot) ?? EMPTY_SORTED;
+const ranksOf = ({ slots, allSlots }: VoteCounts, slot: number) =>
+  (allSlots === null ? slots.get(slot) : getPaged(allSlots, slot)) ?? EMPTY_SORTED;
 
 export function talliesAt(votes: VoteCounts, slot: number, rank: Rank): readonly RankTally[] {
   return getSorted(ranksOf(votes, slot), rankKey(rank)) ?? [];

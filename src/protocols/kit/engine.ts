@@ -160,6 +160,12 @@ export const ENGINE_SAFE_DEPARTURES = 12;
 /** From this engine version on, the `full` fuzz plan gives a program contests about the choice among reported votes. */
 export const ENGINE_REPORT_CONTESTS = 11;
 
+/**
+ * From this engine version on, checks and a script's conditions remember the whole run. Earlier versions forgot old
+ * slots, ballots, terms and sessions, and did not judge a step in them.
+ */
+export const ENGINE_FORGETS_NOTHING = 12;
+
 /** Whether a feature introduced in engine `since` exists in `engine`. A feature without `since` always exists. */
 export function isKnownTo(engine: number, { since }: { readonly since?: number }): boolean {
   return since === undefined || since <= engine;

@@ -125,7 +125,7 @@ export class ExpectationJudge {
   private readonly hintAt: (event: RunEvent) => string | null;
   private hint: string | null;
   private readonly moment: (us: number) => string;
-  /** Finds the violations that a released engine left out; `null` if there are none, or no expectation needs them. */
+  /** Finds the violations that the run's events leave out; `null` if there are none, or no expectation needs them. */
   private readonly recheck: Recheck | null;
   /** The violations so far, by `violationKey`; kept only with `recheck`. */
   private readonly violated: Set<string>;
@@ -177,7 +177,9 @@ export class ExpectationJudge {
       }));
     const needsHistory = list.some(coversHistory);
     this.history = needsHistory ? (from?.history?.fork() ?? new HistoryJudge(run, protocol.name === PROGRAM)) : null;
-    this.recheck = list.some(namesCheck) ? createRecheck(run, protocol, from?.recheck) : null;
+    this.recheck = list.some(namesCheck)
+      ? createRecheck(run, protocol, from?.recheck, list.some(looksBeyondFirst))
+      : null;
     this.violated = new Set(from?.violated);
     for (const one of this.cases) {
       const why = whyNotEvaluated(one.expectation, protocol, run.clients, checksNotRun(run));
@@ -223,8 +225,11 @@ export class ExpectationJudge {
     this.dropDecided();
     this.hint ??= this.hintAt(event);
     for (const corrected of this.corrected(event)) {
-      this.observe(corrected);
-      for (const one of this.open) this.evaluateEvent(one, corrected);
+      const isNew = this.isNew(corrected);
+      // A recorded violation has just been found again, so it is no further step that breaks the rule.
+      if (!isNew && corrected === event) continue;
+      if (isNew) this.observe(corrected);
+      for (const one of this.open) if (isNew || countsRepeats(one)) this.evaluateEvent(one, corrected);
       this.dropDecided();
     }
   }
@@ -234,19 +239,22 @@ export class ExpectationJudge {
    * not count towards any expectation.
    */
   private recall(event: RunEvent): void {
-    for (const corrected of this.corrected(event)) this.observe(corrected);
+    for (const corrected of this.corrected(event)) if (this.isNew(corrected)) this.observe(corrected);
   }
 
-  /** Follows an event with the violations that it reveals but the run did not record. Each violation comes once. */
+  /** Follows an event with the violations that it reveals. */
   private corrected(event: RunEvent): readonly RunEvent[] {
     if (this.recheck === null) return [event];
     const found = this.recheck.take(event).map((one): RunEvent => ({ ...one, type: 'violation' }));
-    return [event, ...found].filter((one) => {
-      if (one.type !== 'violation') return true;
-      const isNew = !this.violated.has(violationKey(one));
-      this.violated.add(violationKey(one));
-      return isNew;
-    });
+    return [event, ...found];
+  }
+
+  /** False for a violation of a check that has failed in that slot before. Call once for each event. */
+  private isNew(event: RunEvent): boolean {
+    if (this.recheck === null || event.type !== 'violation') return true;
+    const isNew = !this.violated.has(violationKey(event));
+    this.violated.add(violationKey(event));
+    return isNew;
   }
 
   private observe(event: RunEvent): void {
@@ -523,6 +531,17 @@ export class ExpectationJudge {
       );
     });
   }
+}
+
+/** Whether the first violation of each check, which every run reports, is not enough to judge the expectation. */
+function looksBeyondFirst({ subject, after }: Expectation): boolean {
+  return after !== null && subject.type === 'occurs' && ['violated', 'conflict'].includes(subject.pattern.type);
+}
+
+/** A window that opens late has seen no earlier violation, so the first in it counts even if its check has failed before. */
+function countsRepeats({ expectation: { subject, after }, deadline, occurred }: ExpectationCase): boolean {
+  const isWatching = after !== null && deadline !== null && occurred === 0;
+  return isWatching && subject.type === 'occurs' && subject.pattern.type === 'violated';
 }
 
 function namesCheck({ subject, after }: Expectation): boolean {

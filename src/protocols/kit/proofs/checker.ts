@@ -26,7 +26,13 @@ export interface Violation {
   /** The violation's text in all versions up to 8, unless one of the above applies. */
   readonly upToEngine8?: string;
   /** Further violations by the same fact. The monitor reports each on its own. */
-  readonly also?: readonly Violation[];
+  readonly also?: FurtherViolations;
+}
+
+/** A linked list, latest first, because one lost disk can break a rule in every slot of a long run. */
+export interface FurtherViolations {
+  readonly last: Violation;
+  readonly earlier: FurtherViolations | undefined;
 }
 
 export interface Check {
@@ -55,8 +61,9 @@ export interface Checker<Facts, Message, Config, Request> {
    * Creates the checker's initial state.
    * @param nodes the founding servers
    * @param engine the run's engine version, which can affect what counts as a violation (engine.ts)
+   * @param forgets whether to drop old history, as the engines before `ENGINE_FORGETS_NOTHING` did
    */
-  create(nodes: readonly NodeId[], config: Config, engine: number): Facts;
+  create(nodes: readonly NodeId[], config: Config, engine: number, forgets?: boolean): Facts;
   /** Records a server's given initial disk, as if the messages that produced it had been observed (given.ts). */
   seed?(facts: Facts, seq: number, node: NodeId, records: readonly Saved[]): Violation | null;
   /**

@@ -24,7 +24,7 @@ export function violationOf(
 /** Joins the results of two checks, so that neither hides the other. Released engines record only the first. */
 export function both(first: Violation | null, second: Violation | null): Violation | null {
   if (first === null || second === null) return first ?? second;
-  return { ...first, also: [...(first.also ?? []), ...eachOf(second)] };
+  return { ...first, also: { last: second, earlier: first.also } };
 }
 
 export function allOf(...violations: readonly (Violation | null)[]): Violation | null {
@@ -32,8 +32,10 @@ export function allOf(...violations: readonly (Violation | null)[]): Violation |
 }
 
 /** Takes joined violations apart, in order. */
-export function eachOf({ also = [], ...first }: Violation): Violation[] {
-  return [first, ...also];
+export function eachOf({ also, ...first }: Violation): Violation[] {
+  const further: Violation[] = [];
+  for (let one = also; one !== undefined; one = one.earlier) further.push(one.last);
+  return [first, ...further.reverse().flatMap(eachOf)];
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Check, Checker } from '../proofs/checker.ts';
 import type { Outlook } from '../proofs/outlook.ts';
 import type { FieldClasses } from '../proofs/renaming.ts';
-import { createPaged, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
+import { createArchive, forkPaged, getPaged, setPaged, type Paged } from '#util/paged.ts';
 import { nameOf, type NodeId } from '../protocol.ts';
 import type { Rules, RulesMessage } from './rules.ts';
 import { violationOf } from '../proofs/violation.ts';
@@ -13,7 +13,7 @@ export function oneDecision(check: Check): Checker<Decisions, unknown, unknown, 
   return {
     checks: [check],
     sees: ['decided'],
-    create: createPaged,
+    create: createArchive,
     fork: forkPaged,
     observe(facts, fact) {
       if (!('effect' in fact) || fact.effect.type !== 'decided') return null;

@@ -5,8 +5,10 @@
  * log determine the voters.
  */
 import { ENGINE_LOG_RULES, ENGINE_LEADERS_HISTORY, ENGINE_VERSION } from '../engine.ts';
-import type { Rank } from './rank.ts';
+import { rankKey, type Rank } from './rank.ts';
 import { sameJson } from '#util/json.ts';
+import { createArchive, forkPaged, getPaged, pagedEntries, setPaged, type Paged } from '#util/paged.ts';
+import { EMPTY_SORTED, findLastSorted, getSorted, withSorted, type SortedMap } from '#util/sorted-map.ts';
 import type { Json, NodeId, Saved, Voter, VoteReader } from '../protocol.ts';
 import { isQuorumMask, type QuorumSystem } from './quorum.ts';
 
@@ -29,7 +31,7 @@ export interface LogDecision {
   readonly basis: QuorumBasis;
 }
 
-/** Maximum number of slots tracked. The oldest are evicted first. */
+/** Number of slots in a count that forgets. The oldest are evicted first. */
 const SLOTS_MAX = 600;
 
 /** An entry in at least one server's log. Immutable, so that forks can share it. */
@@ -58,9 +60,20 @@ interface Takeover {
 
 const TAKEOVERS_MAX = 16;
 
+/** What a count that forgets nothing has instead of `slots` and `takeovers`. */
+interface WholeLog {
+  readonly slots: Paged<readonly VotedEntry[]>;
+  /** By node, the lowest slot that it has saved on its current disk. */
+  readonly firstSaved: (number | undefined)[];
+  /** By `rankKey`. */
+  takeovers: SortedMap<number, Takeover>;
+}
+
 export interface LogVotes {
   /** Whether only the leader's history counts for a takeover. A mutant's follower can keep another. */
   readonly followsLeader: boolean;
+  /** `null` if the count forgets. */
+  readonly whole: WholeLog | null;
   readonly slots: Map<number, readonly VotedEntry[]>;
   /** Known memberships, ascending by slot. The first is already chosen. */
   electorates: readonly LogMembership[];
@@ -69,10 +82,12 @@ export interface LogVotes {
   disks: { readonly [node: NodeId]: number } | null;
 }
 
-export function createLogVotes(founders: readonly NodeId[], engine = ENGINE_VERSION): LogVotes {
+/** @param forgets whether to keep only the latest slots, which is enough to show a run, but not to judge it */
+export function createLogVotes(founders: readonly NodeId[], engine = ENGINE_VERSION, forgets = true): LogVotes {
   const groups = [founders.map((node) => ({ node, diskId: 1 }))];
   const disks = engine < ENGINE_LOG_RULES ? null : {};
   return {
+    whole: forgets ? null : { slots: createArchive(), firstSaved: [], takeovers: EMPTY_SORTED },
     slots: new Map(),
     electorates: [{ slot: 0, rank: null, groups }],
     takeovers: [],
@@ -82,7 +97,23 @@ export function createLogVotes(founders: readonly NodeId[], engine = ENGINE_VERS
 }
 
 export function forkLogVotes(log: LogVotes): LogVotes {
-  return { ...log, slots: new Map(log.slots) };
+  const whole = log.whole && { ...log.whole, slots: forkPaged(log.whole.slots), firstSaved: [...log.whole.firstSaved] };
+  return { ...log, whole, slots: new Map(log.slots) };
+}
+
+function entriesAt({ whole, slots }: LogVotes, slot: number): readonly VotedEntry[] | undefined {
+  return whole === null ? slots.get(slot) : getPaged(whole.slots, slot);
+}
+
+function setEntries({ whole, slots }: LogVotes, slot: number, entries: readonly VotedEntry[]): void {
+  if (whole === null) slots.set(slot, entries);
+  else setPaged(whole.slots, slot, entries);
+}
+
+/** Returns the slots from `first` on that have entries, ascending. */
+function slotsFrom({ whole, slots }: LogVotes, first: number): number[] {
+  if (whole !== null) return Array.from(pagedEntries(whole.slots, first), ([slot]) => slot);
+  return [...slots.keys()].filter((slot) => slot >= first).sort((a, b) => a - b);
 }
 
 /** Counts the votes in records that a node has saved. @returns the resulting decisions, ascending by slot */
@@ -101,11 +132,11 @@ export function countLogVotes(
     const slot = reader.slotOf(record);
     if (slot === 0) continue;
     const vote = record.value === null ? null : reader.voteOf(record);
-    const others = (log.slots.get(slot) ?? []).map((entry) =>
+    const others = (entriesAt(log, slot) ?? []).map((entry) =>
       (entry.holders & bit) === 0 ? entry : heldBy(entry, entry.holders & ~bit, entry.votes),
     );
     if (vote === null) {
-      if (others.length > 0) log.slots.set(slot, others);
+      if (others.length > 0) setEntries(log, slot, others);
       continue;
     }
     const { rank, command, counts = true } = vote;
@@ -113,7 +144,8 @@ export function countLogVotes(
     const known =
       at < 0 ? { rank, command, holders: 0, voters: 0, votes: [], decided: false } : others.splice(at, 1)[0]!;
     const isNewVote = counts && !includes(log, known.votes, voter);
-    log.slots.set(slot, [
+    if (log.whole !== null) log.whole.firstSaved[node] = Math.min(slot, log.whole.firstSaved[node] ?? slot);
+    setEntries(log, slot, [
       ...others,
       heldBy(known, known.holders | bit, isNewVote ? [...known.votes, voter] : known.votes),
     ]);
@@ -145,7 +177,9 @@ function noteDisk(log: LogVotes, node: NodeId, diskId: number): void {
   if (log.disks === null || diskId <= (log.disks[node] ?? 1)) return;
   log.disks = { ...log.disks, [node]: diskId };
   const erased = (entry: VotedEntry): VotedEntry => heldBy(entry, entry.holders & ~(1 << node), entry.votes);
-  for (const [slot, entries] of log.slots) log.slots.set(slot, entries.map(erased));
+  for (const slot of slotsFrom(log, log.whole === null ? 0 : (log.whole.firstSaved[node] ?? Infinity)))
+    setEntries(log, slot, entriesAt(log, slot)!.map(erased));
+  if (log.whole !== null) log.whole.firstSaved[node] = undefined;
 }
 
 /** Whether a server has lost its disk and has not been readmitted by a membership entry. */
@@ -174,8 +208,8 @@ function heldBy(entry: VotedEntry, holders: number, votes: readonly Voter[], dec
 /** Recounts the existing votes for entries after `slot`. @returns the new decisions, ascending by slot */
 function decideAfter(log: LogVotes, reader: VoteReader<unknown>, quorums: QuorumSystem, slot: number): LogDecision[] {
   const decisions: LogDecision[] = [];
-  for (const above of [...log.slots.keys()].filter((one) => one > slot).sort((a, b) => b - a)) {
-    for (const { holders, decided } of log.slots.get(above)!) {
+  for (const above of slotsFrom(log, slot + 1).reverse()) {
+    for (const { holders, decided } of entriesAt(log, above)!) {
       // Any server that holds the entry will do: logs that share an entry also share all earlier entries.
       if (!decided && holders !== 0) decisions.push(...decide(log, reader, quorums, above, holders & -holders));
     }
@@ -184,17 +218,25 @@ function decideAfter(log: LogVotes, reader: VoteReader<unknown>, quorums: Quorum
 }
 
 /** Whether a follower's history ends in another entry than that of its leader, who has joined no later takeover. */
-function keepsOtherEntry({ takeovers, slots }: LogVotes, { rank, slot }: { rank: Rank; slot: number }, bit: number) {
-  const [own, leaders] = [bit, 1 << rank.node].map((mask) => slots.get(slot)?.find(({ holders }) => holders & mask));
-  const hasMovedOn = takeovers.some((one) => one.rank.round > rank.round && nodesOf(one.voters).includes(rank.node));
-  return own !== undefined && leaders !== undefined && own !== leaders && !hasMovedOn;
+function keepsOtherEntry(log: LogVotes, { rank, slot }: { rank: Rank; slot: number }, bit: number) {
+  const [own, leaders] = [bit, 1 << rank.node].map((mask) =>
+    entriesAt(log, slot)?.find(({ holders }) => holders & mask),
+  );
+  if (own === undefined || leaders === undefined || own === leaders) return false;
+  const isLater = (one: Takeover): boolean => one.rank.round > rank.round && nodesOf(one.voters).includes(rank.node);
+  const { whole, takeovers } = log;
+  return !(whole ? findLastSorted(whole.takeovers, isLater, [rankKey(rank), Infinity]) : takeovers.find(isLater));
 }
 
 function takeOver(log: LogVotes, rank: Rank, voter: Voter): Takeover {
-  const before = log.takeovers.find((one) => isSame(one.rank, rank));
+  const { whole } = log;
+  const before = whole
+    ? getSorted(whole.takeovers, rankKey(rank))
+    : log.takeovers.find((one) => isSame(one.rank, rank));
   const voters = before?.voters ?? [];
   const takeover = { rank, voters: includes(log, voters, voter) ? voters : [...voters, voter] };
-  log.takeovers = [...log.takeovers.filter((one) => one !== before), takeover].slice(-TAKEOVERS_MAX);
+  if (whole) whole.takeovers = withSorted(whole.takeovers, rankKey(rank), takeover);
+  else log.takeovers = [...log.takeovers.filter((one) => one !== before), takeover].slice(-TAKEOVERS_MAX);
   return takeover;
 }
 
@@ -213,13 +255,14 @@ export function latestVotersOf(log: LogVotes, node: NodeId, upTo = Infinity): No
 }
 
 /** Returns the voters of a slot according to the log of the node whose mask is `bit`. */
-function electorateAt({ electorates, slots }: LogVotes, slot: number, bit: number): LogMembership {
+function electorateAt(log: LogVotes, slot: number, bit: number): LogMembership {
+  const { electorates } = log;
   const found = electorates.findLast((one) => {
     if (one.slot > slot || one.rank === null) return false;
     return (
-      slots
-        .get(one.slot)
-        ?.some((entry) => isSame(entry.rank, one.rank!) && (entry.decided || (entry.holders & bit) !== 0)) ?? false
+      entriesAt(log, one.slot)?.some(
+        (entry) => isSame(entry.rank, one.rank!) && (entry.decided || (entry.holders & bit) !== 0),
+      ) ?? false
     );
   });
   return found ?? electorates[0]!;
@@ -238,7 +281,7 @@ function decide(
   bit: number,
   by?: Takeover,
 ): LogDecision[] {
-  const own = log.slots.get(slot)?.find(({ holders }) => (holders & bit) !== 0);
+  const own = entriesAt(log, slot)?.find(({ holders }) => (holders & bit) !== 0);
   if (own === undefined || own.decided) return [];
   const { groups } = electorateAt(log, slot, bit);
   const { rank, voters } = by ?? { rank: own.rank, voters: own.votes };
@@ -250,10 +293,11 @@ function decide(
   const decisions: LogDecision[] = [];
   const basis = { groups: groups.map(nodesOf), isTakeover: by !== undefined };
   for (let at = slot; ; at--) {
-    const entries = log.slots.get(at);
+    const entries = entriesAt(log, at);
     const entry = entries?.find(({ holders }) => (holders & bit) !== 0);
     if (entry === undefined || entry.decided) break;
-    log.slots.set(
+    setEntries(
+      log,
       at,
       entries!.map((one) => (one === entry ? heldBy(one, one.holders, one.votes, true) : one)),
     );
@@ -273,8 +317,8 @@ function evictOldSlots({ slots }: LogVotes): void {
 }
 
 /** Returns the bit mask of the servers that have accepted `value` in `slot`. */
-export function acceptedInLog({ slots }: LogVotes, reader: VoteReader<unknown>, slot: number, value: string): number {
-  const entries = (slots.get(slot) ?? []).filter(({ command }) => reader.valueOf(command) === value);
+export function acceptedInLog(log: LogVotes, reader: VoteReader<unknown>, slot: number, value: string): number {
+  const entries = (entriesAt(log, slot) ?? []).filter(({ command }) => reader.valueOf(command) === value);
   // Prefer the chosen entry: entries of different ranks, such as no-ops, can have the same text.
   const decided = entries.filter((entry) => entry.decided);
   return (decided.length > 0 ? decided : entries).reduce((nodes, { holders, voters }) => nodes | holders | voters, 0);

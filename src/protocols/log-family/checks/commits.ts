@@ -11,6 +11,7 @@ import { deletePaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Committed, LogFacts, LogServerFacts, SavedEntry } from './facts.ts';
 import type { EffectOf } from './observer.ts';
 
+/** Number of committed entries that an engine which `forgets` remembers. */
 const ENTRIES_KEPT = 2_000;
 
 /** How one protocol names the checks and identifies entries. Violation texts are part of a run's digest. */
@@ -92,7 +93,7 @@ export function commitChecks<Id, Facts extends LogFacts<Id>>(rules: CommitRules<
       reference.applied = index;
       reference.appliedSeq = seq;
       const old = index - ENTRIES_KEPT;
-      if (old <= 0) continue;
+      if (!facts.forgets || old <= 0) continue;
       deletePaged(committed, old);
       deletePaged(entries, old);
       for (const server of servers.values()) deletePaged(server.log, old);

@@ -1,5 +1,5 @@
 /**
- * The history that the invariants of Raft and ZAB keep about a run: plain data, bounded, copied on write. A `seq` is
+ * The history that the invariants of Raft and ZAB keep about a run: plain data, copied on write. A `seq` is
  * the number of the event that established a fact. `Id` identifies an entry at an index: its term or its zxid.
  */
 import type { NodeId } from '#protocols/kit/actors.ts';
@@ -7,7 +7,7 @@ import { createLogVotes, forkLogVotes, type LogVotes } from '#protocols/kit/vote
 import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { forkClientFacts, createClientFacts, type ClientFacts } from '#protocols/log-service/client/checks.ts';
 import type { LogCommand } from '#protocols/log-service/command.ts';
-import { clearPaged, createPaged, forkPaged, type Paged } from '#util/paged.ts';
+import { clearPaged, createArchive, forkPaged, type Paged } from '#util/paged.ts';
 
 export type SavedEntry<Id> = Id & { readonly text: string; readonly seq: number };
 
@@ -47,7 +47,7 @@ export function createServerFacts<Id>(): LogServerFacts<Id> {
   return {
     announced: 0,
     announcedSeq: NO_EVENT,
-    log: createPaged(),
+    log: createArchive(),
     compacted: 0,
     last: 0,
     leads: 0,
@@ -59,15 +59,16 @@ export function createServerFacts<Id>(): LogServerFacts<Id> {
 export function createLogFacts<Id, Server, Known>(
   founders: readonly NodeId[],
   engine: number,
+  forgets: boolean,
 ): LogFacts<Id, Server, Known> {
-  const service = createClientFacts();
+  const service = createClientFacts(forgets);
   return {
     engine,
     servers: new Map(),
-    entries: createPaged(),
-    committed: createPaged(),
-    early: createPaged(),
-    votes: createLogVotes(founders, engine),
+    entries: createArchive(),
+    committed: createArchive(),
+    early: createArchive(),
+    votes: createLogVotes(founders, engine, forgets),
     ...service,
     reference: { applied: 0, appliedSeq: NO_EVENT, ...service.reference },
   };

@@ -21,6 +21,7 @@ import {
   language,
   readPhase2,
   membersAt,
+  noteVote,
   propose,
   serverOf,
   slotOf,
@@ -58,6 +59,7 @@ export function onGiven(log: LogConformance, seq: number, node: NodeId, records:
   for (const { slot, ballot, command } of votes.toSorted((a, b) => a.ballot - b.ballot)) {
     const [phase2, members] = [slotOf(log, slot)!, membersAt(log, slot)];
     if (proposalAt(phase2, ballot) === null) addProposal(phase2, ballot, command, seq);
+    noteVote(log, acceptor, slot);
     violation = both(
       violation,
       phase2b(language, log, log.phase1, phase2, slot, acceptor, ballot, command, quorum, members, seq),
@@ -119,7 +121,7 @@ function compareDisk(
       `${name} restarts, which is no stutter: ${was}, and its disk holds ${holds}`,
     );
   }
-  for (let slot = Math.max(edge, log.forgotten) + 1; slot <= log.highest; slot++) {
+  for (let slot = Math.max(edge, log.forgotten) + 1; slot <= (log.lastVoted.get(acceptor) ?? 0); slot++) {
     const phase2 = readPhase2(log, slot);
     const vote = phase2 === null ? null : lastVote(phase2, acceptor, Infinity);
     const left = votes.get(slot);
@@ -207,6 +209,7 @@ function onVoteSaved(
   const proposed = leader === node ? propose(log, seq, node, slot, ballot, command) : null;
   const phase2 = slotOf(log, slot);
   if (phase2 === null) return proposed;
+  noteVote(log, acceptor, slot);
   const { quorum } = serverOf(log, leader);
   const voted = phase2b(
     language,

@@ -15,7 +15,7 @@ import {
 } from '../../paxos-family/conformance/state.ts';
 import type { Phase1, Phase2 } from '../../paxos-family/conformance/state.ts';
 
-/** Number of slots remembered. Older slots are no longer checked. */
+/** Number of slots that an engine which `forgets` remembers. It does not check older ones. */
 const SLOTS_MAX = 2_000;
 /** The disk ID with which every founding server starts. */
 const FIRST_DISK_ID = 1;
@@ -48,11 +48,13 @@ interface ElectorateFrom extends Electorate {
 
 export interface LogConformance {
   readonly engine: number;
+  readonly forgets: boolean;
   readonly phase1: Phase1;
   readonly slots: Bounded<OwnedPhase2>;
   /** The highest evicted slot. */
   forgotten: number;
-  highest: number;
+  /** The highest slot in which each acceptor has voted. A search for its votes can end there. */
+  readonly lastVoted: Map<number, number>;
   /** The end of the contiguous prefix of chosen slots. */
   chosenUpTo: number;
   /** The memberships, ascending by slot. Forks share the array, so replace it instead of mutating it. */
@@ -67,13 +69,15 @@ export function createLogConformance(
   nodes: readonly NodeId[],
   { quorum, window }: MultiPaxosConfig,
   engine: number,
+  forgets = false,
 ): LogConformance {
   return {
     engine,
-    phase1: createPhase1(),
-    slots: createBounded(),
+    forgets,
+    phase1: createPhase1(forgets),
+    slots: createBounded(forgets ? SLOTS_MAX : Infinity),
     forgotten: 0,
-    highest: 0,
+    lastVoted: new Map(),
     chosenUpTo: 0,
     members: [
       membersFrom(
@@ -92,6 +96,7 @@ export function forkLog(log: LogConformance): LogConformance {
     ...log,
     phase1: copyPhase1(log.phase1),
     slots: forkBounded(log.slots),
+    lastVoted: new Map(log.lastVoted),
     servers: new Map([...log.servers].map(([node, server]) => [node, { ...server }])),
   };
 }
@@ -127,14 +132,17 @@ export function slotOf(log: LogConformance, slot: number): Phase2<LogCommand> | 
   const known = getBounded(slots, slot);
   if (known?.owner === owner) return known.phase2;
   if (known === undefined && slot <= log.forgotten) return null;
-  const own = { owner, phase2: known === undefined ? createPhase2<LogCommand>() : copyPhase2(known.phase2) };
+  const own = { owner, phase2: known === undefined ? createPhase2<LogCommand>(log.forgets) : copyPhase2(known.phase2) };
   remember(log, slot, own);
   return own.phase2;
 }
 
 function remember(log: LogConformance, slot: number, state: OwnedPhase2): void {
-  log.forgotten = Math.max(log.forgotten, setBounded(log.slots, slot, state, SLOTS_MAX));
-  log.highest = Math.max(log.highest, slot);
+  log.forgotten = Math.max(log.forgotten, setBounded(log.slots, slot, state));
+}
+
+export function noteVote({ lastVoted }: LogConformance, acceptor: number, slot: number): void {
+  if (slot > (lastVoted.get(acceptor) ?? 0)) lastVoted.set(acceptor, slot);
 }
 
 export function readPhase2({ slots }: LogConformance, slot: number): Phase2<LogCommand> | null {

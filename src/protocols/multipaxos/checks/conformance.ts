@@ -91,7 +91,7 @@ function onPromise(log: LogConformance, seq: number, node: NodeId, message: Prom
   const violation = sent1b(log.phase1, language.place, 0, acceptor, ballot, seq);
   if (violation !== null) return violation;
   const { items, from, next, edge } = message;
-  const end = next === 0 ? Math.max(log.highest, items.at(-1)?.slot ?? 0) : next - 1;
+  const end = next === 0 ? Math.max(log.lastVoted.get(acceptor) ?? 0, items.at(-1)?.slot ?? 0) : next - 1;
   let at = 0;
   for (let slot = Math.max(from, edge + 1, log.forgotten + 1); slot <= end; slot++) {
     while (at < items.length && items[at]!.slot < slot) at++;

@@ -1,6 +1,6 @@
 /**
- * The history that the Multi-Paxos invariants keep: plain data, bounded, copied on write (`owner`). Old slots and
- * operations survive only in the reference state machine. A `seq` is the number of the event that established a fact.
+ * The history that the Multi-Paxos invariants keep: plain data, copied on write (`owner`). A `seq` is the number
+ * of the event that established a fact.
  */
 import { NO_BALLOT, formatBallot } from '../../paxos-family/ballot.ts';
 import type { Ballot } from '../../paxos-family/ballot.ts';
@@ -10,7 +10,7 @@ import type { Bounded } from '#util/bounded.ts';
 import { forkClientFacts, createClientFacts, type ClientFacts } from '#protocols/log-service/client/checks.ts';
 import { applyOperation, createDatabase } from '#protocols/log-service/database/database.ts';
 import type { Database } from '#protocols/log-service/database/database.ts';
-import { createPaged, deletePaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
+import { createArchive, deletePaged, forkPaged, getPaged, setPaged } from '#util/paged.ts';
 import type { Paged } from '#util/paged.ts';
 import { ENGINE_VOTES } from '#protocols/kit/engine.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
@@ -20,8 +20,9 @@ import { EMPTY_SORTED, getSorted, sortedValues, withSorted, type SortedMap } fro
 import { rankKey } from '#protocols/kit/votes/rank.ts';
 import type { MultiPaxosConfig } from '../machine/config.ts';
 
-/** Number of applied slots that are remembered. */
+/** The numbers of applied slots and of ballots that an engine which `forgets` remembers. */
 const SLOTS_KEPT = 2_000;
+const BALLOTS_KEPT = 20_000;
 
 export interface CommandVote {
   readonly ballot: Ballot;
@@ -125,17 +126,22 @@ export interface MultiPaxosFacts extends ClientFacts {
   readonly prepared: Bounded<Preparations>;
 }
 
-export function createFacts(nodes: readonly NodeId[], config: MultiPaxosConfig, engine: number): MultiPaxosFacts {
+export function createFacts(
+  nodes: readonly NodeId[],
+  config: MultiPaxosConfig,
+  engine: number,
+  forgets = false,
+): MultiPaxosFacts {
   const members = nodes.map((node) => ({ node, diskId: 1 }));
   const configs = [{ from: 1, members, nodes, seq: NO_EVENT }];
   return {
     engine,
     config,
-    ...createClientFacts(),
+    ...createClientFacts(forgets),
     servers: new Map(),
-    slots: createPaged(),
+    slots: createArchive(),
     reference: { applied: 0, appliedSeq: NO_EVENT, database: createDatabase(), configs },
-    prepared: createBounded(),
+    prepared: createBounded(forgets ? BALLOTS_KEPT : Infinity),
   };
 }
 
@@ -169,8 +175,8 @@ export function serverOf(facts: MultiPaxosFacts, node: NodeId): MultiPaxosServer
     roundSeq: NO_EVENT,
     told: NO_BALLOT,
     toldSeq: NO_EVENT,
-    cast: createPaged(),
-    toldVotes: createPaged(),
+    cast: createArchive(),
+    toldVotes: createArchive(),
     applied: 0,
     appliedSeq: NO_EVENT,
     candidacy: { ballot: NO_BALLOT, promises: [] },
@@ -179,28 +185,24 @@ export function serverOf(facts: MultiPaxosFacts, node: NodeId): MultiPaxosServer
   return fresh;
 }
 
+const NO_SLOT: MultiPaxosSlotFacts = {
+  owner: {},
+  proposals: EMPTY_SORTED,
+  tallies: EMPTY_SORTED,
+  chosen: null,
+  early: null,
+};
+
 /** Returns a writable record for a slot, creating it if needed. */
-export function slotOf({ slots }: MultiPaxosFacts, slot: number): MultiPaxosSlotFacts {
+export function slotOf({ slots, forgets }: MultiPaxosFacts, slot: number): MultiPaxosSlotFacts {
   const known = getPaged(slots, slot);
   if (known?.owner === slots.owner) return known;
-  if (known === undefined)
-    return addSlot(slots, slot, {
-      owner: slots.owner,
-      proposals: EMPTY_SORTED,
-      tallies: EMPTY_SORTED,
-      chosen: null,
-      early: null,
-    });
-  const own = { ...known, owner: slots.owner };
+  // Evict here too, because a violation can stop `advance` at one slot.
+  if (forgets && known === undefined && slot > 2 * SLOTS_KEPT) deletePaged(slots, slot - 2 * SLOTS_KEPT);
+  const { proposals, tallies, chosen, early } = known ?? NO_SLOT;
+  const own = { owner: slots.owner, proposals, tallies, chosen, early };
   setPaged(slots, slot, own);
   return own;
-}
-
-function addSlot(slots: Paged<MultiPaxosSlotFacts>, slot: number, record: MultiPaxosSlotFacts): MultiPaxosSlotFacts {
-  // Evict here too, because a violation can stop `advance` at one slot.
-  if (slot > 2 * SLOTS_KEPT) deletePaged(slots, slot - 2 * SLOTS_KEPT);
-  setPaged(slots, slot, record);
-  return record;
 }
 
 export function proposalAt({ proposals }: MultiPaxosSlotFacts, ballot: Ballot): CommandProposal | null {
@@ -280,7 +282,7 @@ export function advance(facts: MultiPaxosFacts): void {
 function applyToReference(facts: MultiPaxosFacts, slot: number, command: LogCommand, seq: number): void {
   applyTo(facts, slot, command, seq);
   const old = slot - SLOTS_KEPT;
-  if (old <= 0) return;
+  if (!facts.forgets || old <= 0) return;
   deletePaged(facts.slots, old);
   for (const server of facts.servers.values()) {
     deletePaged(server.cast, old);

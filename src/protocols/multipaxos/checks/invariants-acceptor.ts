@@ -9,7 +9,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import type { NodeId, Saved } from '#protocols/kit/protocol.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { allOf, both, NO_EVENT, violationOf } from '#protocols/kit/proofs/violation.ts';
-import { checkSnapshot, NAMES_MAX } from '#protocols/log-service/client/checks.ts';
+import { checkSnapshot } from '#protocols/log-service/client/checks.ts';
 import { textOf, textOfMember } from '#protocols/log-service/command.ts';
 import { rankKey } from '#protocols/kit/votes/rank.ts';
 import { configAt, formatVote, isMember, addProposal, proposalAt, serverOf, slotOf, tallyFor } from './facts.ts';
@@ -33,7 +33,7 @@ export function onGiven(
   // The disk counts as an earlier start, so that a server whose first start finds it erased is a new acceptor.
   server.incarnation = 1;
   const markUsed = (ballot: Ballot): void =>
-    void setBounded(facts.prepared, rankKey(ballot), [{ diskId: server.diskId, incarnation: 0, seq }], NAMES_MAX);
+    void setBounded(facts.prepared, rankKey(ballot), [{ diskId: server.diskId, incarnation: 0, seq }]);
   let violation: Violation | null = null;
   for (const { fact, text } of records.map(readStored)) {
     if (fact?.type === 'ballot') {

@@ -97,7 +97,7 @@ export function onChosen(facts: MultiPaxosFacts, seq: number, node: NodeId, effe
 function checkChosen(facts: MultiPaxosFacts, seq: number, node: NodeId, effect: Of<'chosen'>): Violation | null {
   const { slot, rank: ballot, value, quorum } = effect;
   const record = getPaged(facts.slots, slot);
-  // The slot was applied long ago and has been evicted.
+  // An earlier engine has forgotten the slot.
   if (record === undefined && slot <= facts.reference.applied) return null;
   const voters = votersFor(facts, record, { ballot, text: value });
   const config = configAt(facts, slot);

@@ -7,7 +7,7 @@ import { nameOf } from '#protocols/kit/protocol.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { both, violationOf } from '#protocols/kit/proofs/violation.ts';
-import { isSameCommand, NAMES_MAX } from '#protocols/log-service/client/checks.ts';
+import { isSameCommand } from '#protocols/log-service/client/checks.ts';
 import { textOf } from '#protocols/log-service/command.ts';
 import type { LogCommand } from '#protocols/log-service/command.ts';
 import { rankKey } from '#protocols/kit/votes/rank.ts';
@@ -31,7 +31,7 @@ export function onPrepare(facts: MultiPaxosFacts, seq: number, node: NodeId, { b
   const key = rankKey(ballot);
   const known = getBounded(facts.prepared, key) ?? [];
   const earlier = known.find((one) => one.diskId === diskId);
-  if (earlier === undefined) setBounded(facts.prepared, key, [...known, { diskId, incarnation, seq }], NAMES_MAX);
+  if (earlier === undefined) setBounded(facts.prepared, key, [...known, { diskId, incarnation, seq }]);
   else if (earlier.incarnation !== incarnation) {
     return not(
       ' again: it had used that ballot before it restarted',

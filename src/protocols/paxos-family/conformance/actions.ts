@@ -1,6 +1,7 @@
 /**
  * The specification's actions, applied to a running cluster. Each function checks that its action is enabled
- * (../spec/actions.ts), and applies it either way. A repeated action is a stutter. Evicted ballots are not checked.
+ * (../spec/actions.ts), and applies it either way. A repeated action is a stutter. Only earlier engines forget
+ * ballots, and do not check them.
  */
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
@@ -19,8 +20,10 @@ import {
   nameOfBallot,
   nodeOf,
   NONE,
+  ownBallot,
   preparedAt,
   proposalAt,
+  proposalsNear,
 } from './state.ts';
 import type { Phase1, Phase2, Prepared, Phase2Proposal } from './state.ts';
 
@@ -114,6 +117,7 @@ export function phase1b(
   seq: number,
 ): Violation | null {
   const own = maxBalOf(phase1, acceptor);
+  ownBallot(phase1, ballot);
   const known = preparedAt(phase1, ballot);
   const { ballot: before, seq: since } = own;
   own.ballot = afterPromise(rules, before, ballot);
@@ -135,6 +139,7 @@ export function phase1b(
  * their 2a.
  */
 export function lateAnswer(phase1: Phase1, acceptor: number, ballot: number, seq: number): void {
+  ownBallot(phase1, ballot);
   const known = maxBalOf(phase1, acceptor).ballot === ballot ? preparedAt(phase1, ballot) : null;
   if (known === null || known.acceptors.includes(acceptor)) return;
   addToTally(known, acceptor, seq);
@@ -271,7 +276,7 @@ function showsSafe<Value>(
     if (!electorate.acceptors.includes(acceptor)) continue;
     const last = lastVote(phase2, acceptor, ballot);
     if (last === null) {
-      // The acceptor's vote may have been evicted.
+      // The acceptor's vote may have been forgotten.
       if (phase2.forgotten !== NONE) return true;
       silent |= 1 << nodeOf(acceptor);
     } else {
@@ -306,6 +311,7 @@ export function phase2b<Value>(
 ): Violation | null {
   const own = maxBalOf(phase1, acceptor);
   const { ballot: before, seq: since } = own;
+  ownBallot(phase2, ballot);
   const first = proposalAt(phase2, ballot);
   own.ballot = ballot;
   own.seq = seq;
@@ -350,7 +356,7 @@ function votedFor<Value>(
   ballot: number,
   value: Value,
 ): Phase2Proposal<Value> {
-  const known = phase2.proposals.find(
+  const known = proposalsNear(phase2, ballot).find(
     (one) => one.ballot === ballot && one.seq === NO_EVENT && isSame(language, one.value, value),
   );
   return known ?? addProposal(phase2, ballot, value, NO_EVENT);
@@ -366,7 +372,7 @@ export function sent2b<Value>(
   told: Value | null,
   seq: number,
 ): Violation | null {
-  for (const proposal of phase2.proposals) {
+  for (const proposal of proposalsNear(phase2, ballot)) {
     if (proposal.ballot !== ballot || !proposal.acceptors.includes(acceptor)) continue;
     if (told === null || isSame(language, proposal.value, told)) return null;
   }

@@ -35,6 +35,7 @@ import {
   addProposal,
   copyPhase1,
   copyPhase2,
+  isLatestVote,
   knowsAcceptor,
   lastVote,
   maxBalOf,
@@ -44,11 +45,12 @@ import {
   createPhase2,
   numberOf,
   proposalAt,
+  proposalsNear,
   proposerOf,
 } from '../../paxos-family/conformance/state.ts';
 import type { Phase1, Phase2 } from '../../paxos-family/conformance/state.ts';
 
-/** Number of instances remembered. The oldest is evicted first, and no longer checked. */
+/** Number of instances that an engine which `forgets` remembers. It does not check an evicted one. */
 const INSTANCES_MAX = 2_000;
 /** Paxos has no disk epochs: an acceptor keeps its identity even if it loses its disk. */
 const EPOCH = 1;
@@ -74,6 +76,7 @@ interface NodeConfig {
 
 export interface PaxosConformance {
   readonly engine: number;
+  readonly forgets: boolean;
   readonly nodes: readonly NodeId[];
   /** Each node's configuration, indexed by node ID. */
   readonly configs: NodeConfig[];
@@ -87,16 +90,18 @@ export const paxosConformance: Checker<PaxosConformance, PaxosMessage, PaxosConf
   checks,
   reads: ['prepare', 'promise', 'accept', 'accepted'],
   sees: [],
-  create(nodes, config, engine) {
+  create(nodes, config, engine, forgets = false) {
     const latest = configOf(nodes, config);
     const configs: NodeConfig[] = [];
     for (const node of nodes) configs[node] = latest;
-    return { engine, nodes, configs, latest, instances: createBounded(), forgotten: createPaged() };
+    const instances = createBounded<InstanceState>(forgets ? INSTANCES_MAX : Infinity);
+    return { engine, forgets, nodes, configs, latest, instances, forgotten: createPaged() };
   },
   seed,
   observe,
-  fork: ({ engine, nodes, configs, latest, instances, forgotten }) => ({
+  fork: ({ engine, forgets, nodes, configs, latest, instances, forgotten }) => ({
     engine,
+    forgets,
     nodes,
     configs: configs.slice(),
     latest,
@@ -166,28 +171,24 @@ function onStart(facts: PaxosConformance, seq: number, node: NodeId, stored: rea
   let violation: Violation | null = null;
   for (const [instance, known] of pagedEntries(facts.instances.records)) {
     if (!knowsAcceptor(known.phase1, acceptor)) continue;
-    violation = both(
-      violation,
-      compareDisk(instanceOf(facts, instance)!, instance, acceptor, found.get(instance), seq),
-    );
+    violation = both(violation, compareDisk(facts, known, instance, acceptor, found.get(instance), seq));
   }
   return violation;
 }
 
 function compareDisk(
+  facts: PaxosConformance,
   { phase1, phase2 }: InstanceState,
   instance: number,
   acceptor: number,
   slot: AcceptorSlot | undefined,
   seq: number,
 ): Violation | null {
-  const own = maxBalOf(phase1, acceptor);
-  const { ballot: before, seq: since } = own;
+  const { ballot: before, seq: since } = maxBalOf(phase1, acceptor);
   const promised = slot === undefined ? NONE : numberOf(slot.promised);
   const vote = lastVote(phase2, acceptor, Infinity);
   if (promised !== before) {
-    own.ballot = promised;
-    own.seq = seq;
+    Object.assign(maxBalOf(instanceOf(facts, instance)!.phase1, acceptor), { ballot: promised, seq });
     return changed(instance, acceptor, `its maxBal was ${nameOfBallot(before)}`, nameOfBallot(promised), [since, seq]);
   }
   const left = slot === undefined ? NONE : numberOf(slot.acceptedBallot);
@@ -278,11 +279,8 @@ function onSlotSaved(facts: PaxosConformance, seq: number, node: NodeId, slot: S
   const violation = phase1b(phase1, language.place, instance, acceptor, promised, seq);
   if (violation !== null) return violation;
   // After a vote in a lower ballot, the promise does keep the disk's last vote. Its report is checked when it is sent.
-  const latest = Math.max(
-    ...phase2.proposals.flatMap(({ acceptors, seqs }) => seqs[acceptors.indexOf(acceptor)] ?? []),
-  );
-  const kept = phase2.proposals.find((one) => one.ballot === accepted && one.value === value);
-  if (facts.engine >= ENGINE_ALL_VIOLATIONS && kept?.seqs[kept.acceptors.indexOf(acceptor)] === latest) return null;
+  const kept = proposalsNear(phase2, accepted).find((one) => one.ballot === accepted && one.value === value);
+  if (facts.engine >= ENGINE_ALL_VIOLATIONS && kept !== undefined && isLatestVote(phase2, acceptor, kept)) return null;
   const saved = accepted === NONE ? null : value;
   const report = falseReport(language, phase2, instance, acceptor, promised, accepted, saved, seq);
   const vote = saved === null ? 'no vote' : `the vote ${nameVote(language, accepted, saved)}`;
@@ -345,18 +343,14 @@ function instanceOf(facts: PaxosConformance, instance: number): InstanceState | 
   if (known === undefined && isForgotten(facts, instance)) return null;
   const own =
     known === undefined
-      ? createInstance(owner)
+      ? { owner, phase1: createPhase1(facts.forgets), phase2: createPhase2<string>(facts.forgets) }
       : { owner, phase1: copyPhase1(known.phase1), phase2: copyPhase2(known.phase2) };
   remember(facts, instance, own);
   return own;
 }
 
-function createInstance(owner: object): InstanceState {
-  return { owner, phase1: createPhase1(), phase2: createPhase2() };
-}
-
 function remember({ instances, forgotten }: PaxosConformance, instance: number, state: InstanceState): void {
-  const oldest = setBounded(instances, instance, state, INSTANCES_MAX);
+  const oldest = setBounded(instances, instance, state);
   if (oldest >= 0) setPaged(forgotten, oldest, true);
 }
 

@@ -1,5 +1,5 @@
 /**
- * The history that the Paxos invariants keep: plain data, bounded, copied on write (`owner`). A `seq` is the number of
+ * The history that the Paxos invariants keep: plain data, copied on write (`owner`). A `seq` is the number of
  * the event that established a fact.
  */
 import { NO_BALLOT } from '../../paxos-family/ballot.ts';
@@ -14,7 +14,7 @@ import { EMPTY_SORTED, getSorted, sortedValues, withSorted, type SortedMap } fro
 import { rankKey } from '#protocols/kit/votes/rank.ts';
 import type { PaxosConfig } from '../machine/config.ts';
 
-/** Number of instances remembered. The oldest is evicted first, and no longer checked. */
+/** Number of instances that an engine which `forgets` remembers. It does not check an evicted one. */
 const INSTANCES_MAX = 2_000;
 
 interface VoteFact {
@@ -107,11 +107,17 @@ export interface PaxosFacts {
   readonly forgotten: Paged<number>;
 }
 
-export function createFacts(nodes: readonly NodeId[], config: PaxosConfig, engine: number): PaxosFacts {
+export function createFacts(
+  nodes: readonly NodeId[],
+  config: PaxosConfig,
+  engine: number,
+  forgets = false,
+): PaxosFacts {
   const configs: ConfigFact[] = [];
   const first = configFact(nodes, config);
   for (const node of nodes) configs[node] = first;
-  return { engine, nodes, configs, incarnations: [], rounds: [], instances: createBounded(), forgotten: createPaged() };
+  const instances = createBounded<InstanceFacts>(forgets ? INSTANCES_MAX : Infinity);
+  return { engine, nodes, configs, incarnations: [], rounds: [], instances, forgotten: createPaged() };
 }
 
 export function forkFacts({
@@ -146,7 +152,7 @@ export function instanceOf(facts: PaxosFacts, instance: number): InstanceFacts |
   if (known !== undefined) {
     if (known.owner === owner) return known;
     const own = copyOf(known, owner);
-    setBounded(instances, instance, own, INSTANCES_MAX);
+    setBounded(instances, instance, own);
     return own;
   }
   if (isForgotten(facts, instance)) return null;
@@ -160,7 +166,7 @@ function createInstance(owner: object): InstanceFacts {
 }
 
 function remember(facts: PaxosFacts, instance: number, record: InstanceFacts): void {
-  const gone = setBounded(facts.instances, instance, record, INSTANCES_MAX);
+  const gone = setBounded(facts.instances, instance, record);
   if (gone >= 0) forget(facts, gone);
 }
 

@@ -55,7 +55,7 @@ export function onStart(facts: PaxosFacts, seq: number, node: NodeId, stored: re
       confirmVote(facts, seq, node, instance, known, slot.acceptedBallot, slot.acceptedValue),
     );
   }
-  for (const [instance, { acceptors }] of [...pagedEntries(facts.instances.records)]) {
+  for (const [instance, { acceptors }] of pagedEntries(facts.instances.records)) {
     const acceptor = acceptors[node];
     if (acceptor === undefined) continue;
     const promised = found.get(instance) ?? NO_BALLOT;

@@ -1,6 +1,6 @@
 /** What the checks remember of all servers' reports. Each `seq` is the event of the step that made the report. */
 import type { NodeId } from '#protocols/kit/protocol.ts';
-import { createPaged, forkPaged, type Paged } from '#util/paged.ts';
+import { createArchive, forkPaged, type Paged } from '#util/paged.ts';
 import type { ReportCheck } from './unchecked.ts';
 
 export const reportedProtocols = ['raft', 'paxos'] as const;
@@ -92,9 +92,9 @@ export function createFacts(): ReportFacts {
     highestTerm: 0,
     highestCommit: 0,
     checked: [],
-    leaders: createPaged(),
-    committed: createPaged(),
-    entries: createPaged(),
+    leaders: createArchive(),
+    committed: createArchive(),
+    entries: createArchive(),
     held: new Map(),
     terms: new Map(),
     damaged: new Set(),

@@ -3,7 +3,7 @@
  * never vote for its own proposals, so a label is inferred only once the node relies on it. The rules then judge it like
  * any other, so an inference cannot make an unsafe history pass.
  */
-import { ENGINE_PROGRAM_SHAPES } from '#protocols/kit/engine.ts';
+import { ENGINE_FORGETS_NOTHING, ENGINE_PROGRAM_SHAPES } from '#protocols/kit/engine.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { getSorted, withSorted } from '#util/sorted-map.ts';
 import type { PuppetTurn } from '../turn.ts';
@@ -13,7 +13,7 @@ import { allowing } from './rules.ts';
 import { ballotId, type OwnAcceptor } from './state.ts';
 import { sizesOf } from './stated-quorums.ts';
 
-/** Number of labels in each list of an instance. */
+/** Number of labels in the lists of an instance that are searched by ballot, which is slow. */
 const KEPT_MAX = 64;
 const NOTHING: OwnAcceptor = { said: [], heard: [], possible: [] };
 
@@ -21,6 +21,15 @@ const keyOf = (own: OwnBallot | undefined): string => (own ? ballotKey(own.ballo
 const byBallot = (a: OwnBallot, b: OwnBallot): number => (keyOf(a) < keyOf(b) ? -1 : 1);
 const isSameVote = (a: Partial<BallotLabel>, b: Partial<BallotLabel>) => a.ballot === b.ballot && a.value === b.value;
 const appended = <T>(list: readonly T[], one: T): T[] => [...list.slice(1 - KEPT_MAX), one];
+
+const forgets = ({ state }: PuppetTurn): boolean => state.setup.engine < ENGINE_FORGETS_NOTHING;
+
+/** Appends a promise or vote. The last vote stays however many promises follow, because each of them reports it. */
+function withSaid(turn: PuppetTurn, said: readonly BallotLabel[], label: BallotLabel): BallotLabel[] {
+  const latest = appended(said, label);
+  const vote = forgets(turn) ? undefined : said.findLast(({ is }) => is === 'accepted');
+  return vote === undefined || latest.includes(vote) ? latest : [vote, ...latest];
+}
 
 function tellsItself({ port }: PuppetTurn, is: LabelKind): boolean {
   return port.shared.paxos.toItself.includes(is);
@@ -56,7 +65,8 @@ export function beginStep(turn: PuppetTurn, from: NodeId | null, labels: readonl
   paxos.toItself = [...new Set([...paxos.toItself, ...kinds])];
   for (const label of cause?.labels ?? []) {
     const { is, instance, ballot } = label;
-    change(turn, instance, { heard: appended(acceptorOf(turn, instance).heard, { node: from!, label }) });
+    const [{ heard }, news] = [acceptorOf(turn, instance), { node: from!, label }];
+    change(turn, instance, { heard: forgets(turn) ? appended(heard, news) : [...heard, news] });
     const isAnswered = labels.some(
       (one) => one.instance === instance && one.ballot === ballot && (one.is === 'accepted' || one.is === 'nack'),
     );
@@ -89,7 +99,7 @@ export function noteSaid(turn: PuppetTurn, label: BallotLabel): void {
     is === 'accepted'
       ? isSameVote(one, label)
       : !label.inferred && keyOf(vote) < keyOf(one) && keyOf(one) < keyOf(label);
-  change(turn, instance, { said: appended(said, label), possible: possible.filter((one) => !isSettled(one)) });
+  change(turn, instance, { said: withSaid(turn, said, label), possible: possible.filter((one) => !isSettled(one)) });
 }
 
 /** Takes back a label that a crash may have kept from leaving. */

@@ -3,7 +3,7 @@ import type { VoteReader } from '#protocols/kit/protocol.ts';
 import { getBounded, setBounded } from '#util/bounded.ts';
 import { commitChecks } from '../../log-family/checks/commits.ts';
 import { votes } from '../machine/stored-votes.ts';
-import { nameEntry, serverOf, TERMS_MAX, type EntryId, type RaftFacts } from './facts.ts';
+import { nameEntry, serverOf, type EntryId, type RaftFacts } from './facts.ts';
 import { readStored } from './stored.ts';
 
 export const commits = commitChecks<EntryId, RaftFacts>({
@@ -31,6 +31,6 @@ export const commits = commitChecks<EntryId, RaftFacts>({
   identify: (_facts, _index, term) => ({ term }),
   carries: (saved, { term, text }) => saved.term === term && saved.text === text,
   onCommitted({ committedTerms }, { term }) {
-    if (getBounded(committedTerms, term) === undefined) setBounded(committedTerms, term, true, TERMS_MAX);
+    if (getBounded(committedTerms, term) === undefined) setBounded(committedTerms, term, true);
   },
 });

@@ -2,12 +2,12 @@ import type { NodeId } from '#protocols/kit/protocol.ts';
 import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { textOfMember, type Member } from '#protocols/log-service/command.ts';
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
-import { createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
+import { createArchive, createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
 import { forkServers } from '../../log-family/checks/facts.ts';
 import type { Config } from '../machine/messages.ts';
 import type { LogEnd } from '../spec/rules.ts';
 
-/** Number of terms remembered. Steps in older terms are not checked. */
+/** Number of terms that an engine which `forgets` remembers. It does not check steps in older terms. */
 const TERMS_MAX = 64;
 
 /** The candidacies, votes and entries of one term. Copied on write: only the `owner` may change it in place. */
@@ -49,8 +49,14 @@ export interface RaftConformance {
   readonly founders: readonly NodeId[];
 }
 
-export function createConformance(founders: readonly NodeId[], _config: unknown, engine: number): RaftConformance {
-  return { engine, terms: createBounded(), forgotten: 0, givenTerms: [], servers: new Map(), founders };
+export function createConformance(
+  founders: readonly NodeId[],
+  _config: unknown,
+  engine: number,
+  forgets = false,
+): RaftConformance {
+  const terms = createBounded<TermState>(forgets ? TERMS_MAX : Infinity);
+  return { engine, terms, forgotten: 0, givenTerms: [], servers: new Map(), founders };
 }
 
 export function forkConformance(all: RaftConformance): RaftConformance {
@@ -65,9 +71,9 @@ export function termAt(all: RaftConformance, term: number): TermState | null {
   if (known === undefined && term <= all.forgotten) return null;
   const own: TermState =
     known === undefined
-      ? { owner, candidates: new Map(), votes: new Map(), sent: createPaged() }
+      ? { owner, candidates: new Map(), votes: new Map(), sent: createArchive() }
       : { owner, candidates: new Map(known.candidates), votes: new Map(known.votes), sent: forkPaged(known.sent) };
-  all.forgotten = Math.max(all.forgotten, setBounded(all.terms, term, own, TERMS_MAX));
+  all.forgotten = Math.max(all.forgotten, setBounded(all.terms, term, own));
   return own;
 }
 

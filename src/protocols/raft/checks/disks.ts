@@ -15,7 +15,6 @@ import {
   nameEntry,
   NOTHING_ACKNOWLEDGED,
   serverOf,
-  TERMS_MAX,
   type EntryFact,
   type RaftFacts,
   type RaftServerFacts,
@@ -29,7 +28,7 @@ export function onGiven(facts: RaftFacts, seq: number, node: NodeId, records: re
   [server.announced, server.announcedSeq] = [server.term, seq];
   for (const record of records) {
     const { fact } = readStored(record);
-    if (fact?.type === 'entry') setBounded(facts.leaders, fact.entry.term, { node: fact.entry.leader, seq }, TERMS_MAX);
+    if (fact?.type === 'entry') setBounded(facts.leaders, fact.entry.term, { node: fact.entry.leader, seq });
   }
   return violation;
 }

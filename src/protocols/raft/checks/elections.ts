@@ -5,7 +5,7 @@ import { textOfMember } from '#protocols/log-service/command.ts';
 import { getBounded, setBounded } from '#util/bounded.ts';
 import type { EffectOf } from '../../log-family/checks/observer.ts';
 import { commits } from './commits.ts';
-import { serverOf, TERMS_MAX, voterKey, type RaftFacts } from './facts.ts';
+import { serverOf, voterKey, type RaftFacts } from './facts.ts';
 
 /** TermNeverFalls: a term in a message must be saved, and no lower than any that the sender announced before. */
 export function onTerm(facts: RaftFacts, seq: number, node: NodeId, term: number): Violation | null {
@@ -28,7 +28,7 @@ export function onVoteGiven(facts: RaftFacts, seq: number, node: NodeId, to: Nod
   const name = `${nameOf(node)} voted for ${nameOf(to)} in term ${term}`;
   const key = voterKey(term, node, diskId);
   const before = getBounded(facts.votesSent, key);
-  if (before === undefined) setBounded(facts.votesSent, key, { candidate: nameOf(to), seq }, TERMS_MAX);
+  if (before === undefined) setBounded(facts.votesSent, key, { candidate: nameOf(to), seq });
   else if (before.candidate !== nameOf(to)) {
     return violationOf('OneVotePerTerm', 0, `${name}, and for ${before.candidate}`, [before.seq, seq]);
   }
@@ -43,7 +43,7 @@ export function onLead(facts: RaftFacts, seq: number, node: NodeId, effect: Effe
   if (!effect.on) return null;
   const term = effect.rank.round;
   const first = getBounded(facts.leaders, term);
-  if (first === undefined) setBounded(facts.leaders, term, { node, seq }, TERMS_MAX);
+  if (first === undefined) setBounded(facts.leaders, term, { node, seq });
   else if (first.seq !== seq) {
     const who =
       first.node === node

@@ -11,8 +11,8 @@ import {
   type SavedEntry,
 } from '../../log-family/checks/facts.ts';
 
-/** Number of terms and votes remembered; the oldest are forgotten first. */
-export const TERMS_MAX = 5_000;
+/** Number of terms and votes that an engine which `forgets` remembers. */
+const TERMS_MAX = 5_000;
 
 export type EntryId = { readonly term: number };
 export type EntryFact = SavedEntry<EntryId>;
@@ -41,13 +41,14 @@ export interface RaftFacts extends LogFacts<EntryId, RaftServerFacts, RaftKnownE
   readonly votesSent: Bounded<{ readonly candidate: string; readonly seq: number }>;
 }
 
-export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number): RaftFacts {
+export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number, forgets = false): RaftFacts {
+  const max = forgets ? TERMS_MAX : Infinity;
   return {
     // A field comes before the spread, so that all runs share a hidden class (util/extended.ts).
-    committedTerms: createBounded(),
-    ...createLogFacts(nodes, engine),
-    leaders: createBounded(),
-    votesSent: createBounded(),
+    committedTerms: createBounded(max),
+    ...createLogFacts(nodes, engine, forgets),
+    leaders: createBounded(max),
+    votesSent: createBounded(max),
   };
 }
 

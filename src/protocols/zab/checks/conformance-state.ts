@@ -1,13 +1,13 @@
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import { NO_EVENT } from '#protocols/kit/proofs/violation.ts';
 import { createBounded, forkBounded, getBounded, setBounded, type Bounded } from '#util/bounded.ts';
-import { createPaged, forkPaged, getPaged, type Paged } from '#util/paged.ts';
+import { createArchive, forkPaged, getPaged, type Paged } from '#util/paged.ts';
 import { forkServers } from '../../log-family/checks/facts.ts';
 import type { Config, Zxid } from '../machine/messages.ts';
 import type { StoredFact } from '../machine/records.ts';
 import type { HistoryRecency } from '../spec/rules.ts';
 
-/** Number of epochs remembered. Steps in older epochs are not checked. */
+/** Number of epochs that an engine which `forgets` remembers. It does not check steps in older epochs. */
 const EPOCHS_MAX = 64;
 /** Upper bound on a zxid's counter, used to pack a zxid into one number. */
 const COUNTERS = 2 ** 30;
@@ -34,7 +34,7 @@ export interface EpochState {
   beganSeq: number;
   /** The last index of the epoch's initial history. `sent` holds the leader's packed zxids by index. */
   base: number;
-  readonly sent: Paged<number>;
+  sent: Paged<number>;
   /** The last index that each server has acknowledged, keyed by node and disk ID. */
   readonly acknowledged: Map<string, { readonly upTo: number; readonly disk: number }>;
 }
@@ -63,8 +63,14 @@ export interface ZabConformance {
   readonly nodes: readonly NodeId[];
 }
 
-export function createConformance(nodes: readonly NodeId[], _config: unknown, engine: number): ZabConformance {
-  return { engine, epochs: createBounded(), forgotten: 0, servers: new Map(), nodes };
+export function createConformance(
+  nodes: readonly NodeId[],
+  _config: unknown,
+  engine: number,
+  forgets = false,
+): ZabConformance {
+  const epochs = createBounded<EpochState>(forgets ? EPOCHS_MAX : Infinity);
+  return { engine, epochs, forgotten: 0, servers: new Map(), nodes };
 }
 
 export function forkConformance(all: ZabConformance): ZabConformance {
@@ -85,7 +91,7 @@ export function epochAt(all: ZabConformance, epoch: number): EpochState | null {
           leader: 0,
           beganSeq: NO_EVENT,
           base: 0,
-          sent: createPaged(),
+          sent: createArchive(),
           acknowledged: new Map(),
         }
       : {
@@ -95,7 +101,7 @@ export function epochAt(all: ZabConformance, epoch: number): EpochState | null {
           sent: forkPaged(known.sent),
           acknowledged: new Map(known.acknowledged),
         };
-  all.forgotten = Math.max(all.forgotten, setBounded(all.epochs, epoch, own, EPOCHS_MAX));
+  all.forgotten = Math.max(all.forgotten, setBounded(all.epochs, epoch, own));
   return own;
 }
 
@@ -115,7 +121,7 @@ export function emptyServer(founders: readonly NodeId[], disk: number): ZabConfo
     configs,
     accepted: 0,
     current: 0,
-    log: createPaged(),
+    log: createArchive(),
     compacted: 0,
     compactedNumber: 0,
     last: 0,

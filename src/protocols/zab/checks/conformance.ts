@@ -240,8 +240,11 @@ function onBegin(
     return notStep('BeginEpoch', done, `${nameOf(epochState.leader)} had begun it`, [epochState.beganSeq, seq]);
   const votes = [...epochState.votes.values()].filter(({ voter, candidate }) => candidate === node && voter !== node);
   Object.assign(epochState, { leader: node, beganSeq: seq, base: server.last });
+  // Every epoch keeps its initial history, so they share it.
   const history = forkPaged(server.log);
-  for (const [index, number] of pagedEntries(history)) setPaged(epochState.sent, index, number);
+  for (const [index, number] of pagedEntries(epochState.sent))
+    if (getPaged(history, index) === undefined) setPaged(history, index, number);
+  epochState.sent = history;
   epochState.acknowledged.set(keyOf(all, node), { upTo: server.last, disk: server.disk });
   const seqs = votes.map((vote) => vote.seq);
   const behind = votes.filter((vote) => !isAheadOf(vote.recency, recency));

@@ -13,7 +13,6 @@ import type { StoredFact } from '../machine/records.ts';
 import { compare, zxidText } from '../machine/zxid.ts';
 import { commits } from './commits.ts';
 import {
-  EPOCHS_MAX,
   isSameZxid,
   nameEntry,
   NOTHING_ACKNOWLEDGED,
@@ -222,7 +221,7 @@ function onCurrent(
   const own = found && { epoch: found.epoch, counter: found.counter };
   const known = getBounded(epochs, epoch);
   if (known === undefined) {
-    setBounded(epochs, epoch, { node: leader, base, last: own, seq }, EPOCHS_MAX);
+    setBounded(epochs, epoch, { node: leader, base, last: own, seq });
     if (leader === node) return null;
   } else if (known.node !== leader) {
     return violationOf(

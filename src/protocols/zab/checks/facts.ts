@@ -12,8 +12,8 @@ import {
 import type { Zxid } from '../machine/messages.ts';
 import { zxidText } from '../machine/zxid.ts';
 
-/** Number of epochs remembered; the oldest are forgotten first. */
-export const EPOCHS_MAX = 5_000;
+/** Number of epochs that an engine which `forgets` remembers. */
+const EPOCHS_MAX = 5_000;
 
 export interface ZabServerFacts extends LogServerFacts<Zxid> {
   /** The accepted and current epochs on disk, each with the event that saved it. */
@@ -39,9 +39,9 @@ export interface ZabFacts extends LogFacts<Zxid, ZabServerFacts, ZabKnownEntry> 
   readonly epochs: Bounded<EpochFact>;
 }
 
-export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number): ZabFacts {
+export function createFacts(nodes: readonly NodeId[], _config: unknown, engine: number, forgets = false): ZabFacts {
   // A field comes before the spread, so that all runs share a hidden class (util/extended.ts).
-  return { epochs: createBounded(), ...createLogFacts(nodes, engine) };
+  return { epochs: createBounded(forgets ? EPOCHS_MAX : Infinity), ...createLogFacts(nodes, engine, forgets) };
 }
 
 export function forkFacts(facts: ZabFacts): ZabFacts {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createRecheck } from '#cluster/checks/recheck.ts';
-import { ENGINE_ALL_VIOLATIONS, ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
+import { ENGINE_ALL_VIOLATIONS, ENGINE_FORGETS_NOTHING, ENGINE_LOG_RULES } from '#protocols/kit/engine.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { programRun, proxyTo } from '#test/support/programs/memory-programs.ts';
 import { played, runOf } from '#test/support/scenarios.ts';
@@ -64,5 +64,5 @@ it('the oldest engines are rechecked by their own rules', () => {
 it('neither a new run nor that of a program is rechecked', () => {
   const { header, protocol } = programRun('lock-step', proxyTo('lin-kv')).cluster.scheduler;
   expect(createRecheck({ ...header, engine: ENGINE_ALL_VIOLATIONS - 1 }, protocol) === null).toBe(true);
-  expect(rechecked(TWO_AT_ONCE, ENGINE_ALL_VIOLATIONS).recheck === null).toBe(true);
+  expect(rechecked(TWO_AT_ONCE, ENGINE_FORGETS_NOTHING).recheck === null).toBe(true);
 });

@@ -376,10 +376,10 @@ describe('the Multi-Paxos conformance checker flags', () => {
   });
 });
 
-it('the checker forgets old slots, and a fork shares no state', () => {
+it('the checker remembers old slots, and a fork shares no state', () => {
   const told = led();
-  for (let slot = 1; slot <= 2_100; slot++) told.chosen(slot, RED);
+  for (let slot = 1; slot <= 2_500; slot++) told.chosen(slot, RED);
   const fork = multipaxosConformance.fork(told.log);
-  expect(told.chosen(2_101, BLUE).accept('1.1', 50, BLUE).violations).toEqual([]);
-  expect([told.log.chosenUpTo, fork.chosenUpTo, fork.highest]).toEqual([2_101, 2_100, 2_100]);
+  expect(told.chosen(2_501, BLUE).accept('1.1', 50, BLUE).violations).toMatchObject([{ check: 'Phase2a', slot: 50 }]);
+  expect([told.log.chosenUpTo, fork.chosenUpTo]).toEqual([2_501, 2_500]);
 });

@@ -19,8 +19,8 @@ class PaxosFactBuilder {
   facts: PaxosConformance;
   private seq = 0;
 
-  constructor(config: object = {}, nodes: readonly number[] = [1, 2, 3]) {
-    this.facts = paxosConformance.create(nodes, paxos.config(config, nodes), ENGINE_VERSION);
+  constructor(config: object = {}, nodes: readonly number[] = [1, 2, 3], forgets = false) {
+    this.facts = paxosConformance.create(nodes, paxos.config(config, nodes), ENGINE_VERSION, forgets);
     for (const node of nodes) this.start(node, []);
   }
 
@@ -300,18 +300,47 @@ describe("the checker's state", () => {
     expect(told.sendPromise(3, '2.3').violations).toHaveLength(1);
   });
 
-  it("the checker's state is bounded: old instances are not checked", () => {
-    const told = new PaxosFactBuilder();
-    for (let instance = 1; instance <= 2_001; instance++) told.prepare('1.1', instance);
-    expect(told.sendPromise(2, '1.1').violations).toEqual([]);
-    told.save(2, '2.1', '–', '', 2);
-    expect(told.violations).toHaveLength(1);
+  it.each([false, true])('an old instance is checked, unless the engine forgets: %s', (forgets) => {
+    const told = new PaxosFactBuilder({}, [1, 2, 3], forgets);
+    for (let instance = 1; instance <= 2_500; instance++) told.prepare('1.1', instance);
+    expect(told.sendPromise(2, '1.1').violations.map(({ check }) => check)).toEqual(forgets ? [] : ['Phase1b']);
   });
 
-  it("the checker's state is bounded: low ballots of a long duel are not checked", () => {
-    const told = new PaxosFactBuilder();
-    for (let round = 1; round <= 100; round++)
-      told.prepare(`${round}.1`).promise(1, `${round}.1`).promise(2, `${round}.1`);
-    expect(told.accept('3.1', 'red').accept('100.1', 'red').vote(3, '100.1', 'red').violations).toEqual([]);
+  describe('in a long duel', () => {
+    /** n1 and n2 promise 200 ballots that propose red. Only n2 votes, and only in the first. */
+    function duel(): PaxosFactBuilder {
+      const told = new PaxosFactBuilder();
+      told.prepare('1.1').promise(1, '1.1').promise(2, '1.1').accept('1.1', 'red').vote(2, '1.1', 'red');
+      for (let round = 2; round <= 200; round++) {
+        const ballot = `${round}.1`;
+        told.prepare(ballot).promise(1, ballot).promise(2, ballot, '1.1', 'red').accept(ballot, 'red');
+      }
+      return told;
+    }
+    const checksOf = ({ violations }: PaxosFactBuilder) => violations.map(({ check }) => check);
+
+    it('late promises and votes in low ballots are legal', () => {
+      const told = duel().promise(3, '2.1').vote(3, '3.1', 'red').promise(3, '4.1', '3.1', 'red');
+      expect(checksOf(told.accept('3.1', 'red').sendVote(2, '1.1', 'red'))).toEqual([]);
+    });
+
+    it('a low ballot still has one value', () => {
+      expect(checksOf(duel().accept('3.1', 'blue'))).toEqual(['Phase2a']);
+      expect(checksOf(duel().save(3, '3.1', '3.1', 'blue'))).toEqual(['Phase2b']);
+    });
+
+    it('a vote in a low ballot must still be reported, and still forces its value', () => {
+      const next = () => duel().prepare('201.1').promise(1, '201.1');
+      expect(checksOf(next().save(2, '201.1', '1.1', 'red').sendPromise(2, '201.1'))).toEqual(['Phase1b']);
+      expect(checksOf(next().promise(2, '201.1', '1.1', 'red').accept('201.1', 'blue'))).toEqual(['Phase2a']);
+    });
+
+    it('a fork does not see a later promise or vote in a low ballot', () => {
+      const told = duel();
+      const fork = paxosConformance.fork(told.facts);
+      told.promise(3, '2.1').vote(3, '3.1', 'red');
+      told.facts = fork;
+      expect(checksOf(told.sendPromise(3, '2.1').sendVote(3, '3.1', 'red'))).toEqual(['Phase1b', 'Phase2b']);
+    });
   });
 });
