@@ -10,6 +10,7 @@ import {
   type NodeId,
 } from '#protocols/kit/protocol.ts';
 import { completeFault, nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
+import { switchedOn } from '#cluster/network/faults/switches.ts';
 import { isOneNode, joinsNothing, nodesAt, type LinkEnds } from '#cluster/network/link-ends.ts';
 import { cutFaults, linkFaults, nodeFaults } from '#cluster/network/faults/registry.ts';
 import { completeNetwork, presets, type NetworkSettings } from '#cluster/network/settings.ts';
@@ -155,7 +156,9 @@ export function commandsOf(given: Exclude<FileCommand, { type: 'step' }>, protoc
   const { at: _at, when: _when, after: _after, then: _then, plus: _plus, ...command } = given;
   if (command.type === 'configure') return [{ ...command, config: configFromUnits(command.config, protocol) }];
   if (command.type !== 'fault') return [command as Command];
-  const settings = fromUnits(nodeFaultNamed(command.fault)?.fields ?? {}, command.settings);
+  const fault = nodeFaultNamed(command.fault);
+  const implied = fault && Object.keys(command.settings).length === 0 ? switchedOn(fault) : null;
+  const settings = implied ?? fromUnits(fault?.fields ?? {}, command.settings);
   return nodesAt(command.node).map((node) => ({ ...command, node, settings }));
 }
 

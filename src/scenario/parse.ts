@@ -27,7 +27,7 @@ import { bareNodeRemarks } from './warnings/bare-nodes.ts';
 import { commandHint } from './command-hints.ts';
 import { commaHint, joinGivenPairs } from './yaml/cut-values.ts';
 import { expandShorthands } from './yaml/expand.ts';
-import { idleFaultsIn, type IdleRemark } from './warnings/idle-faults.ts';
+import { idleFaultsIn, problemsBeside, type IdleRemark } from './warnings/idle-faults.ts';
 import { commentsOfFile } from './trace/comments.ts';
 import { namesIn, pathInFile, withNodeIds } from './names.ts';
 import { predictMissingEvidence } from './judge/foresight.ts';
@@ -102,6 +102,25 @@ export interface ScenarioSource {
  * @throws ScenarioError listing up to ten problems.
  */
 export function parseScenario(
+  text: string,
+  name: string,
+  program: string | null = null,
+  replaced: Plain = {},
+  until: number | null = null,
+): ReadScenario {
+  const scenario = parseScenarioPart(text, name, program, replaced, until);
+  if (scenario.sweep === undefined) refuseIdle(name, scenario.idleFaults);
+  return scenario;
+}
+
+/** @throws ScenarioError if a setting does nothing, even though something outside the scenario turns on `faults` */
+export function refuseIdle(name: string, idle: ReadScenario['idleFaults'], faults: readonly string[] = []): void {
+  const problems = problemsBeside(idle, faults);
+  if (problems.length > 0) throw new ScenarioError(name, problems);
+}
+
+/** Like `parseScenario`, for a caller that may turn on faults itself, and then calls `refuseIdle`. */
+export function parseScenarioPart(
   text: string,
   name: string,
   program: string | null = null,
@@ -261,8 +280,12 @@ function validated(
       const problem = { line: lineOf(document, place, null, lines), field: fieldText(place), message };
       return { ...problem, text: fileProblemText(name, problem) };
     };
+    const found = remarksOn(given, result.data);
+    const errors = found.filter(({ isError }) => isError).slice(0, PROBLEMS_MAX);
+    if (errors.length > 0)
+      throw new ScenarioError(name, errors.map(({ path, message }) => placed(placeOf(path), message)));
     const remarks = [
-      ...remarksOn(given, result.data).map(({ path, message }) => placed(placeOf(path), message)),
+      ...found.map(({ path, message }) => placed(placeOf(path), message)),
       ...bareNodeRemarks({ ...fields, names: result.data.names }).map(({ path, message }) =>
         placed(placeInFile(path), message),
       ),
@@ -272,11 +295,13 @@ function validated(
       return lack === null ? one : { ...one, forewarning: placed(placeOf(['expect', index]), lack) };
     });
     const lesson = result.data.steps && lessonIn(written, result.data, remarks);
-    const idle = idleFaultsIn(result.data, (given as Plain).network, lesson).map(({ path, message, unlessOn }) => ({
-      remark: placed(placeOf(path), message),
-      unlessOn,
-    }));
-    const fieldRemarks = [...idle.map(({ remark }) => remark), ...remarks];
+    const idle = idleFaultsIn(result.data, (given as Plain).network, lesson).map(({ path, message, unlessOn, refused }) => {
+      const remark = placed(placeOf(path), message);
+      return { remark, unlessOn, ...(refused && { problem: remark }) };
+    });
+    const idleFaults = idle.map((one) => ({ ...one, remark: one.remark.text }));
+    refuseIdle(name, idleFaults.filter(({ unlessOn }) => unlessOn.length === 0));
+    const fieldRemarks = [...idle.flatMap(({ remark, problem }) => (problem ? [] : remark)), ...remarks];
     // A trace's headings and blank lines are kept as comments too.
     const comments = 'trace' in given || /#|\/\//.test(text) ? commentsOfFile(document, result.data) : [];
     return {
@@ -285,7 +310,7 @@ function validated(
       ...(comments.length > 0 && { comments }),
       remarks: [...written.warnings, ...fieldRemarks.map((one) => one.text)].slice(0, PROBLEMS_MAX),
       ...(fieldRemarks.length > 0 && { fieldRemarks: fieldRemarks.slice(0, PROBLEMS_MAX) }),
-      ...(idle.length > 0 && { idleFaults: idle.map(({ remark, unlessOn }) => ({ remark: remark.text, unlessOn })) }),
+      ...(idle.length > 0 && { idleFaults }),
       ...(lesson && { lesson }),
     };
   }

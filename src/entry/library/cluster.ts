@@ -11,7 +11,7 @@ import { InlineCluster } from '#cluster/inline/inline.ts';
 import { actorNamed, idOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { wordKey } from '#cluster/step-syntax/vocabulary.ts';
 import { readCondition, type Occurrence } from '#scenario/expectations/conditions.ts';
-import { parseScenario, readScenarioSource, scenarioIn, type ReadScenario } from '#scenario/parse.ts';
+import { parseScenarioPart, readScenarioSource, refuseIdle, scenarioIn, type ReadScenario } from '#scenario/parse.ts';
 import { timeText } from '#util/format.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import { isPlain } from '#scenario/units.ts';
@@ -217,9 +217,11 @@ class SteppedCluster implements Cluster {
     const text = textOf({ ...this.#fields, commands: [{ ...given, at: 0 }] }, 'the command');
     const name = `command at ${timeText(this.now)}`;
     try {
-      const read = parseScenario(text, 'command');
+      const read = parseScenarioPart(text, 'command');
       const earlier = read.idleFaults ? this.#cluster.scheduler.journal.map(({ command }) => command) : [];
-      const remarks = remarksBeside(read, faultsCausedBy(earlier));
+      const faults = faultsCausedBy(earlier);
+      refuseIdle('command', read.idleFaults, faults);
+      const remarks = remarksBeside(read, faults);
       const own = (read.fieldRemarks ?? []).filter(
         (one) => remarks.includes(one.text) && COMMAND_FIELD.test(one.field),
       );

@@ -7,7 +7,7 @@ import { PROBLEMS_MAX, type FileProblem } from '#cluster/run-file/error.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { comparedListSchema, type ComparedEntry } from './compared.ts';
 import {
-  parseScenario,
+  parseScenarioPart,
   isComparison,
   lineOf,
   readScenarioSource,
@@ -27,7 +27,10 @@ interface ComparedScenario {
   readonly scenario: ReadScenario;
 }
 
+/** Its scenarios may have idle settings, which `comparisonStartOf` refuses. */
 export interface ReadComparison {
+  /** The file's name, for messages. */
+  readonly name: string;
   readonly title: string;
   readonly compared: readonly ComparedScenario[];
 }
@@ -92,7 +95,7 @@ function comparisonIn(written: ScenarioSource): ReadComparison {
   });
   if (problems.length > 0) throw new ScenarioError(name, mergeProblems(problems, titles.length));
   const [first] = compared as ComparedScenario[];
-  return { title: first!.scenario.title, compared: compared as ComparedScenario[] };
+  return { name, title: first!.scenario.title, compared: compared as ComparedScenario[] };
 }
 
 export function scenarioFor(
@@ -170,7 +173,7 @@ export function titlesOf(
 
 export function clustersIn(text: string, name: string, until: number | null = null): ReadComparison {
   if (isComparisonText(text, name)) return parseComparison(text, name, until);
-  const scenario = parseScenario(text, name, null, {}, until);
+  const scenario = parseScenarioPart(text, name, null, {}, until);
   const { title, ...cluster } = scenario;
-  return { title, compared: [{ title: titlesOf([cluster])[0]!, scenario }] };
+  return { name, title, compared: [{ title: titlesOf([cluster])[0]!, scenario }] };
 }

@@ -1,4 +1,7 @@
-/** A time without a unit is in µs. These rules say when milliseconds or seconds were probably meant. */
+/**
+ * A time without a unit is in µs. These rules say when milliseconds or seconds were probably meant. A moment or a fault
+ * that is a thousand times too short tests nothing, so the likeliest cases are refused.
+ */
 import { timeText } from '#util/format.ts';
 
 /** Below this, a bare number is unlikely to be meant as µs anywhere. */
@@ -26,6 +29,22 @@ export function bareTimeRemark(value: unknown, msMax = 0): string | null {
   if (typeof value !== 'number' || value <= 0 || (value >= BARE_TIME_US && value > msMax)) return null;
   if (value >= BARE_TIME_US) return bareMsRemark(value);
   return `was read as ${timeText(value)}, as every time without a unit: write ${value} s or ${value} ms if you mean that`;
+}
+
+/** Whether a number that got a remark is so small that the scenario is refused. */
+export function isTooShort(value: unknown): boolean {
+  return typeof value === 'number' && value <= BARE_MS_MAX;
+}
+
+/**
+ * Whether a bare `until` leaves nothing to test: it ends the run before its first command or the first reply, or it
+ * looks like milliseconds and cuts off a command.
+ * @param moments those of the timed commands, µs
+ * @param roundTrip the longest one, µs
+ */
+export function endsTooSoon(until: number, moments: readonly number[], roundTrip: number): boolean {
+  const missed = moments.filter((at) => at >= until).length;
+  return until < Math.max(BARE_TIME_US, roundTrip) || (missed > 0 && (missed === moments.length || until <= BARE_UNTIL_MAX));
 }
 
 export function bareMsRemark(value: number): string {

@@ -4,14 +4,17 @@ import { isRole } from '#cluster/commands/leader.ts';
 import { nameOf } from '#protocols/kit/protocol.ts';
 import type { TraceStep } from '#protocols/kit/trace.ts';
 import { nodesOf, type Scenario } from '../schema.ts';
+import { isPlain } from '../units.ts';
 
 export type Path = readonly PropertyKey[];
 
 export interface IdleFault {
   readonly path: Path;
   readonly message: string;
-  /** The warning is void if something outside the scenario, such as an option, turns on one of these faults. */
+  /** The finding is void if something outside the scenario, such as an option, turns on one of these faults. */
   readonly unlessOn: readonly string[];
+  /** Set if it is an error, not a warning: the index of the command, and the fields of a link fault that are idle. */
+  readonly refused?: { readonly index: number; readonly fault?: string; readonly fields?: readonly string[] };
 }
 
 export interface PlacedCommand {
@@ -34,13 +37,32 @@ export function mayPrecede(a: PlacedCommand, b: PlacedCommand): boolean {
 }
 
 export function emptyCommands(commands: readonly PlacedCommand[]): IdleFault[] {
-  return commands.flatMap(({ command, path, isSetUp }) => {
-    if (isSetUp || (command.type !== 'network' && command.type !== 'link')) return [];
-    if (command.settings === null || Object.keys(command.settings).length > 0) return [];
-    const reset = command.type === 'link' ? `. To give these links the network's settings, write "settings: null"` : '';
-    const message = `is empty, so it changes nothing. To cause a fault, write for example "settings: { loss: 10 % }"${reset}`;
-    return { path: [...path, 'settings'], message, unlessOn: [] };
+  return commands.flatMap(({ command, path, index, isSetUp }) => {
+    const advice = isSetUp ? null : adviceIfEmpty(command);
+    if (advice === null) return [];
+    const field = command.type === 'configure' ? 'config' : 'settings';
+    const message = `is empty, so it changes nothing. ${advice}`;
+    return { path: [...path, field], message, unlessOn: [], refused: { index } };
   });
+}
+
+const isEmpty = (value: unknown): boolean => isPlain(value) && Object.values(value).every(isEmpty);
+
+function adviceIfEmpty(command: Command): string | null {
+  switch (command.type) {
+    case 'configure':
+      return isEmpty(command.config) ? 'Name a setting of the protocol, or remove the command' : null;
+    case 'client':
+      return isEmpty(command.settings) ? 'To start the automatic client, write "settings: { enabled: true }"' : null;
+    case 'network':
+    case 'link': {
+      if (command.settings === null || Object.keys(command.settings).length > 0) return null;
+      const reset = command.type === 'link' ? `. To give these links the network's settings, write "settings: null"` : '';
+      return `To cause a fault, write for example "settings: { loss: 10 % }"${reset}`;
+    }
+    default:
+      return null;
+  }
 }
 
 export function idleHeals({ nodes, trace }: Scenario, commands: readonly PlacedCommand[]): IdleFault[] {

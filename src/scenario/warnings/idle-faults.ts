@@ -1,4 +1,7 @@
-/** Finds the faults that a scenario names without causing or ending them. It only warns: what the file plays stays. */
+/**
+ * Finds the faults that a scenario names without causing or ending them. To end a fault that is already off gets a
+ * warning, since the fault is then as the file says. Anything else is refused.
+ */
 import type { Command } from '#cluster/commands/commands.ts';
 import { isRole } from '#cluster/commands/leader.ts';
 import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
@@ -6,7 +9,8 @@ import { defaultsOf, type FaultSettings, type LinkFault, type NodeFault } from '
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { nodesAt, type LinkEnd, type LinkEnds } from '#cluster/network/link-ends.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
-import { PROBLEMS_MAX } from '#cluster/run-file/error.ts';
+import { PROBLEMS_MAX, type FileProblem } from '#cluster/run-file/error.ts';
+import type { RunHeader } from '#cluster/setup/run.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { groupBy } from '#util/group-by.ts';
@@ -23,10 +27,13 @@ import {
   type Path,
   type PlacedCommand,
 } from './idle-commands.ts';
+import { choicesOf, CONNECTIONS, hasConnections, idleFields, type SetUp } from './idle-fields.ts';
 
 /** One of a scenario's remarks that is about an idle fault. */
 export interface IdleRemark extends Pick<IdleFault, 'unlessOn'> {
   readonly remark: string;
+  /** Set if the remark is an error. */
+  readonly problem?: FileProblem;
 }
 
 /** One fault that one command names. */
@@ -53,10 +60,14 @@ export function idleFaultsIn(scenario: Scenario, network: unknown, lesson: reado
   }
   const found = clusters.flatMap(({ start, commands }) => {
     const placed = commands.map((one, index) => ({ ...one, index }));
-    return [...idleFaults(start.network, placed), ...emptyCommands(placed), ...idleHeals(start, placed)];
+    return [...idleSettings(start, placed), ...idleHeals(start, placed)];
   });
   // A challenge's player may turn any fault on.
   return found.filter(({ unlessOn }) => scenario.challenge === undefined || unlessOn.length === 0);
+}
+
+export function idleSettings(start: SetUp, commands: readonly PlacedCommand[]): IdleFault[] {
+  return [...idleFaults(start.network, commands), ...idleFields(start, commands), ...emptyCommands(commands)];
 }
 
 function picked(all: FaultSettings, given: FaultSettings): FaultSettings {
@@ -86,7 +97,7 @@ function commandsOf(scenario: Scenario, network: unknown, place: Path): Omit<Pla
 }
 
 /**
- * Warns only where it is certain: a role may stand for any server, and a condition may come true at any time.
+ * Reports only what is certain: a role may stand for any server, and a condition may come true at any time.
  * @param network the complete settings at the start
  */
 function idleFaults(network: NetworkSettings, commands: readonly PlacedCommand[]): IdleFault[] {
@@ -97,16 +108,21 @@ function idleFaults(network: NetworkSettings, commands: readonly PlacedCommand[]
     if (one.fault.kind === 'link' && initial !== undefined && one.fault.active(initial)) return true;
     return causes.some((cause) => cause.fault === one.fault && mayReach(cause, one));
   };
-  const isIdle = (one: Naming): boolean => !turnsOn(one) && (isBare(one) || !mayBeOn(one));
+  const isIdle = (one: Naming): boolean => (isBare(one) ? !hasOwnLength(one) : !turnsOn(one) && !mayBeOn(one));
   const found: IdleFault[] = [];
   for (const entry of groupBy(namings, ({ path }) => path.join()).values()) {
-    if (found.length >= PROBLEMS_MAX) break;
+    if (found.length >= PROBLEMS_MAX && entry.every(turnsOff)) continue;
     // An entry that ends several faults, or one on several servers, need not find each of them on.
     const idle = entry.filter(isIdle);
     const told = idle.filter((one) => !turnsOff(one) || (!one.isSetUp && idle.length === entry.length));
     for (const one of told.slice(0, isOfNode(entry[0]!) ? 1 : undefined)) {
-      const unlessOn = isBare(one) ? [] : entry.map(({ fault }) => fault.name);
-      found.push({ path: [...one.path, ...placeIn(one)], message: messageFor(one, mayBeOn(one)), unlessOn });
+      const [{ index, fault, settings }, ends] = [one, turnsOff(one)];
+      found.push({
+        path: [...one.path, ...placeIn(one)],
+        message: messageFor(one, mayBeOn(one)),
+        unlessOn: isBare(one) ? [] : (ends ? entry : [one]).map((named) => named.fault.name),
+        ...(!ends && { refused: { index, fault: fault.name, fields: Object.keys(settings) } }),
+      });
     }
   }
   return found;
@@ -125,10 +141,26 @@ export function remarksBeside(
   return remarks.filter((remark) => !isVoid(remark));
 }
 
-/** Returns the faults that these commands may have turned on. */
+/** Returns the errors that still hold if something outside the scenario may turn on these faults. */
+export function problemsBeside(idle: readonly IdleRemark[] = [], faults: readonly string[] = []): FileProblem[] {
+  const holding = idle.filter(({ unlessOn }) => !unlessOn.some((name) => faults.includes(name)));
+  return holding.flatMap(({ problem }) => problem ?? []).slice(0, PROBLEMS_MAX);
+}
+
+/** Returns the faults that these commands may have turned on, and the choices that they make. */
 export function faultsCausedBy(commands: readonly Command[]): string[] {
   const causes = commands.flatMap((command, index) => namingsOf({ command, path: [], index })).filter(turnsOn);
-  return [...new Set(causes.map(({ fault }) => fault.name)), ...(commands.some(mayCut) ? [CUT] : [])];
+  return [...new Set([...causes.map(({ fault }) => fault.name), ...commands.flatMap(choicesOf)]), ...(commands.some(mayCut) ? [CUT] : [])];
+}
+
+/** Returns what some of these runs turn on, at the start or later. */
+export function faultsOfRuns(headers: readonly RunHeader[]): string[] {
+  const commands = headers.flatMap(({ network, client, script = [] }): Command[] => [
+    { type: 'network', settings: network },
+    { type: 'client', settings: { enabled: client.enabled } },
+    ...script.map(({ command }) => command),
+  ]);
+  return [...faultsCausedBy(commands), ...(headers.some(hasConnections) ? [CONNECTIONS] : [])];
 }
 
 function namingsOf(placed: PlacedCommand): Naming[] {
@@ -143,6 +175,7 @@ function namingsOf(placed: PlacedCommand): Naming[] {
 }
 
 const isOfNode = ({ fault }: Naming): boolean => fault.kind === 'node';
+const hasOwnLength = ({ fault }: Naming): boolean => fault.kind === 'node' && fault.freeze !== undefined;
 const isBare = ({ settings }: Naming): boolean => Object.keys(settings).length === 0;
 const turnsOn = ({ fault, settings }: Naming): boolean => fault.active({ ...defaultsOf(fault), ...settings });
 
@@ -179,7 +212,7 @@ function exampleOf(fault: NodeFault | LinkFault): FaultSettings {
   if (fault.kind === 'node') return fault.offers[0]?.settings ?? {};
   const name = fault.short?.field ?? Object.keys(fault.fields)[0]!;
   const field = fault.fields[name]!;
-  if (field.type !== 'choice') return { [name]: EXAMPLES[field.unit] ?? field.max };
+  if (field.type !== 'choice') return { ...fault.short?.others, [name]: EXAMPLES[field.unit] ?? field.max };
   return { [name]: field.choices.find(({ value }) => value !== field.default)!.value };
 }
 
@@ -191,8 +224,8 @@ function messageFor(one: Naming, mayBeOn: boolean): string {
   };
   const on = exampleOf(fault);
   if (isBare(one)) {
-    const ending = mayBeOn ? `. To end it, ${written(picked(defaultsOf(fault), on))}` : '';
-    return `${fault.name} has no settings, so it does nothing. To cause it, add ${written(on)}${ending}`;
+    const ending = mayBeOn && !turnsOn(one) ? `. To end it, ${written(picked(defaultsOf(fault), on))}` : '';
+    return `${fault.name} has no settings, so it would do nothing. To cause it, write ${written(on)}${ending}`;
   }
   const place =
     command.type === 'fault'
@@ -203,5 +236,5 @@ function messageFor(one: Naming, mayBeOn: boolean): string {
   const fields = listText(Object.keys(one.settings).map((field) => `"${field}"`));
   return turnsOff(one)
     ? `does nothing, because ${fault.name} is already off ${place}. To cause it, write ${written(on)}`
-    : `${fault.name} stays off with only ${fields}, so it does nothing. To cause it, write ${written({ ...on, ...one.settings })}`;
+    : `${fault.name} stays off with only ${fields}, so it would do nothing. To cause it, write ${written({ ...on, ...one.settings })}`;
 }

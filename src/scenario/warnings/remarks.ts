@@ -7,7 +7,7 @@ import { nodeFaultNamed } from '#cluster/network/faults/conditions.ts';
 import type { Fault } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
-import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark } from './bare-times.ts';
+import { BARE_MS_MAX, bareMomentMax, bareMsRemark, bareTimeRemark, endsTooSoon, isTooShort } from './bare-times.ts';
 import { timeText } from '#util/format.ts';
 import { nodesOf, writtenIndex, type Scenario } from '../schema.ts';
 import { fromUnits, isPlain, expandFaultShorthands, type Plain } from '../units.ts';
@@ -20,6 +20,8 @@ import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 interface Remark {
   readonly path: readonly PropertyKey[];
   readonly message: string;
+  /** The scenario is refused. */
+  readonly isError?: boolean;
 }
 
 /** A field whose default is at least this long, µs, is rarely set to a few milliseconds. */
@@ -28,8 +30,12 @@ const LONG_DEFAULT_US = 1_000_000;
 export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   const file = given as Plain;
   const found: Remark[] = [...(scenario.stepRemarks ?? [])];
-  const moment = bareMomentMax(file.until, scenario.until, longestRoundTrip(scenario.network, scenario.regions));
-  bareTimes(file, ['until'], [], found, moment);
+  const roundTrip = longestRoundTrip(scenario.network, scenario.regions);
+  const moment = bareMomentMax(file.until, scenario.until, roundTrip);
+  const moments = scenario.commands.flatMap((one) => ('at' in one ? one.at : []));
+  const isError = typeof file.until === 'number' && endsTooSoon(file.until, moments, roundTrip);
+  const ofEnd = bareTimeRemark(file.until, isError ? Infinity : moment);
+  if (ofEnd !== null) found.push({ path: ['until'], message: ofEnd, isError });
   bareTimes(file, ['roundTrips'], [], found);
   listOf(file.notes).forEach((note, index) => {
     const message = 'is not reached, since no time passes in a trace: write "step" with the number of a step instead';
@@ -154,8 +160,11 @@ function bareTimes(
   msMax = 0,
 ): void {
   for (const field of fields) {
-    const [message] = [given[field]].flat().flatMap((value) => bareTimeRemark(value, msMax) ?? []);
-    if (message !== undefined) found.push({ path: [...path, field], message });
+    const value = [given[field]].flat().find((one) => bareTimeRemark(one, msMax) !== null);
+    if (value === undefined) continue;
+    // Exported scenarios have the protocol's settings as bare numbers, so those only get a warning.
+    const isError = isTooShort(value) && !path.includes('config');
+    found.push({ path: [...path, field], message: bareTimeRemark(value, msMax)!, isError });
   }
 }
 

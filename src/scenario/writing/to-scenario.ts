@@ -36,6 +36,7 @@ import { writtenDeployment } from '../regions.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import { applyPresets, presetChoiceOf } from '#cluster/setup/presets.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
+import { acceptedNetwork, withoutIdle } from './without-idle.ts';
 import { writtenPlace } from '../notes.ts';
 
 interface ScenarioNotes {
@@ -64,9 +65,9 @@ export function toScenario(
 ): string {
   const { header } = run;
   const { all, played, comments } = savedLines(run, around);
-  const kept = journalWithLeaderPlaceholders({ header, journal: played }).filter(
+  const kept = withoutIdle(header, journalWithLeaderPlaceholders({ header, journal: played }).filter(
     ({ command }) => !isOfProgram(command, header),
-  );
+  ));
   const trace = traceIn(kept);
   const journal = trace?.rest ?? kept;
   const textOf = tracePrinter(header);
@@ -155,7 +156,7 @@ function forCurrentEngine(command: Command, header: RunHeader): Command {
 }
 
 function headOf(header: RunHeader): ScenarioFields {
-  const { mutant, nodes, clients, seed, network, client } = header;
+  const { mutant, nodes, clients, seed, client } = header;
   const { like, timers, transport } = presetChoiceOf(header);
   const protocol = protocolOf(header);
   const program = programOf(header);
@@ -179,7 +180,7 @@ function headOf(header: RunHeader): ScenarioFields {
     ...writtenDeployment(header),
     seed,
     config: configOf(header, fixed),
-    network: networkOf(network, header.regions === undefined && like === undefined ? usualNetwork : REGION_NETWORK),
+    network: networkOf(header, header.regions === undefined && like === undefined ? usualNetwork : REGION_NETWORK),
     given: header.given,
     client: clientOf(client),
   };
@@ -211,7 +212,8 @@ function configOf(header: RunHeader, fixed: ScenarioFields): ScenarioFields | un
   return orNothing(completed(completed(choice.config!)));
 }
 
-function networkOf(network: NetworkSettings, usual: NetworkSettings): unknown {
+function networkOf(header: RunHeader, usual: NetworkSettings): unknown {
+  const { network } = header;
   // A run of an older engine has no settings for newer faults. Fill in their defaults, which have no effect.
   const whole = { ...usual, ...network };
   if (sameJson(whole, usual)) return undefined;
@@ -220,7 +222,7 @@ function networkOf(network: NetworkSettings, usual: NetworkSettings): unknown {
   const changed = Object.entries(network)
     .map(([fault, settings]) => [fault, differing(settings, usual[fault] ?? {})] as const)
     .filter(([, settings]) => Object.keys(settings).length > 0);
-  return networkInUnits(Object.fromEntries(changed));
+  return networkInUnits(acceptedNetwork(header, Object.fromEntries(changed) as NetworkSettings));
 }
 
 function clientOf(client: ClientSettings): unknown {

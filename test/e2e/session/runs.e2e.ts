@@ -261,7 +261,7 @@ test('a second instance hands its run file to the first, which opens it @long', 
 test('a dropped file opens, and dropping two files is refused', async ({ synod, folder }) => {
   const { page } = synod;
   const scenario = join(folder, 'drei Bären.yaml');
-  writeFileSync(scenario, 'synod: 1\ntitle: Dropped\nprotocol: paxos\nnodes: 3\nuntil: 30\n');
+  writeFileSync(scenario, 'synod: 1\ntitle: Dropped\nprotocol: paxos\nnodes: 3\nabout: Lab #3\n');
   const devtools = await page.context().newCDPSession(page);
   const drop = async (...files: string[]): Promise<void> => {
     const data = { items: [], files, dragOperationsMask: 1 };
@@ -273,7 +273,7 @@ test('a dropped file opens, and dropping two files is refused', async ({ synod, 
   await drop(scenario);
   await expect(page.locator('button[data-node]')).toHaveCount(3);
   await expect(page.getByRole('banner')).toContainText('Dropped');
-  await expect(page.getByRole('region', { name: 'Messages' })).toContainText('line 5: until was read as 30 µs');
+  await expect(page.getByRole('region', { name: 'Messages' })).toContainText('line 5: "#3" was read as a comment');
   await drop(scenario, scenario);
   await expect(page.getByRole('alert')).toContainText('drop one run or scenario at a time');
 });

@@ -80,11 +80,15 @@ describe('empty settings', () => {
     (settings: string) => listed(`at: 4 s, type: link, from: n1, to: n2, settings: ${settings}`),
     (settings: string) => `links: [{ from: n1, settings: ${settings} }]`,
     (settings: string) => `steps: [{ say: Look., commands: [{ type: network, settings: ${settings} }] }]`,
-  ])('get a warning, and those that it advises get none: %#', (place) => {
-    const { remarks } = read(place('{}'));
-    expect(remarks).toEqual([expect.stringContaining('.settings is empty, so it changes nothing')]);
-    expect(read(place(/"settings: ([^"]+)"/.exec(remarks[0]!)![1]!)).remarks).toEqual([]);
+  ])('are refused: %#', (place) => {
+    expect(() => read(place('{}'))).toThrow(/settings is empty, so it changes nothing.*"settings: { loss: 10 % }"/);
+    expect(read(place('{ loss: 10 % }')).remarks).toEqual([]);
   });
 
-  it('get none where they describe the network', () => expect(read('network: {}').remarks).toEqual([]));
+  it.each(['type: configure, config: {}', 'type: configure, config: { load: {} }', 'type: client, settings: {}'])(
+    'are refused in %s',
+    (command) => expect(() => read(listed(`at: 4 s, ${command}`))).toThrow('is empty, so it changes nothing'),
+  );
+
+  it('are accepted where they describe the network', () => expect(read('network: {}').remarks).toEqual([]));
 });

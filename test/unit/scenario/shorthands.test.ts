@@ -225,7 +225,6 @@ describe('warnings', () => {
     ['steps:\n  - say: Watch entry #2 now.', '"#2 now."'],
     ['sweep:\n  vary:\n    Kind:\n      - loss: 1 %\n        name: Try #1', 'part of "name"'],
     ['sweep: { vary: { loss: [0,5 %, 1 %] } }', '0,5 % was read as two values: write 0.5 %'],
-    ['steps: [{ say: Wait., for: 5 }]', 'steps[0].for was read as 5 µs'],
   ])('%j causes a warning', (text, warning) => {
     expect(remarks(`protocol: raft\n${text}`)).toEqual([expect.stringContaining(warning)]);
   });

@@ -121,28 +121,31 @@ describe('look-alike characters are accepted', () => {
   });
 });
 
+describe('a time without a unit', () => {
+  const crash = (at: string) => `{ at: ${at}, type: crash, node: n1 }`;
+
+  test.each([
+    ['until: 30', 'line 4: until was read as 30 µs, as every time without a unit: write 30 s or 30 ms'],
+    ['until: 30000', 'until was read as 30 ms'],
+    [`network: lan\nuntil: 900000\ncommands: [${crash('1 s')}]`, 'until was read as 900 ms'],
+    [`network: lan\nuntil: 30000\ncommands: [${crash('0 s')}, { at: 5 s, type: restart, node: n1 }]`, 'until was'],
+    [`until: 30 s\ncommands: [${crash('5')}]`, 'commands[0].at was read as 5 µs'],
+    [`until: 30 s\ncommands: [${crash('1 s')}, { then: 3000, type: restart, node: n1 }]`, 'commands[1].then was'],
+    ['network: { latency: 200 }', 'network.latency was read as 200 µs'],
+    ['network: { latency: { distribution: trace, trace: [2 s, 300] } }', 'trace was read as 300 µs'],
+    ['commands: [{ at: 1 s, type: fault, node: n1, fault: slow-disk, settings: { sync: 5 } }]', 'sync was read as 5'],
+    ['commands: [{ at: 1 s, type: fault, node: n1, fault: freeze, settings: { duration: 5000 } }]', 'duration was'],
+  ])('is refused if it leaves nothing to test: %s', (text, words) => expect(() => read(`${text}\n`)).toThrow(words));
+
+  test.each([
+    `until: 30 µs\ncommands: [${crash('5 µs')}]`,
+    `until: 30000000\ncommands: [${crash('0')}, { at: 2000000, type: restart, node: n1 }]`,
+    `network: lan\nuntil: 900000\ncommands: [${crash('500000')}]`,
+  ])('is accepted otherwise: %s', (text) => expect(read(`${text}\n`).remarks).toEqual([]));
+});
+
 describe('a likely mistake is accepted with a warning', () => {
-  test('a scenario gets a warning for a small number without a unit', () => {
-    const scenario = read('until: 30\n');
-    expect(scenario.until).toBe(30);
-    expect(scenario.remarks).toEqual([
-      'test.yaml, line 4: until was read as 30 µs, as every time without a unit: write 30 s or 30 ms if you mean that',
-    ]);
-    const all = read(
-      'network: { latency: 200 }\ncommands:\n  - { at: 1, type: network, settings: { jitter: { max: 20 } } }\n',
-    );
-    expect(all.remarks.map((remark) => remark.split(' was ')[0])).toEqual([
-      'test.yaml, line 4: network.latency',
-      'test.yaml, line 6: commands[0].at',
-      'test.yaml, line 6: commands[0].settings.jitter.max',
-    ]);
-    const others = read(
-      'network: { latency: { distribution: trace, trace: [2 s, 300] } }\ncommands:\n  - { at: 1 s, type: fault, node: n1, fault: slow-disk, settings: { sync: 5 } }\n',
-    );
-    expect(others.remarks.map((remark) => remark.split(', as ')[0])).toEqual([
-      'test.yaml, line 4: network.latency.trace was read as 300 µs',
-      'test.yaml, line 6: commands[0].settings.sync was read as 5 µs',
-    ]);
+  test('a scenario gets a warning for a small setting without a unit', () => {
     const load = parseScenario('synod: 1\ntitle: T\nprotocol: multipaxos\nconfig: { load: { pause: 5 } }\n', 'a.yaml');
     expect(load.remarks).toEqual([expect.stringContaining('line 4: config.load.pause was read as 5 µs')]);
     expect(

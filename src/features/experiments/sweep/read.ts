@@ -2,17 +2,18 @@ import { kindOf } from '#cluster/run-file/kind.ts';
 import { measureAlias, sweepColumns } from '../compare/columns.ts';
 import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
-import { lineOf, readScenarioSource, ScenarioError, type ReadScenario } from '#scenario/parse.ts';
+import { lineOf, readScenarioSource, refuseIdle, ScenarioError, type ReadScenario } from '#scenario/parse.ts';
 import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';
 import { clustersIn, type ReadComparison } from '#scenario/comparisons/comparison.ts';
 import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName } from '#util/spelling.ts';
 import { gridOf, SweepError } from './grid.ts';
+import { refuseIdleAxes } from './idle-axes.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from './limits.ts';
 import type { Sweep } from './sweep.ts';
 import { chosenClusters, type ClusterOverrides } from '../compare/clusters.ts';
-import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
+import { faultsCausedBy, faultsOfRuns, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 
 interface Overrides extends ClusterOverrides {
   readonly vary?: SweepSpec['vary'] | null;
@@ -60,6 +61,9 @@ export function sweepIn(text: string, name: string, given: Overrides = {}): File
   const seeds = given.seeds ?? spec?.seeds ?? SEEDS_DEFAULT;
   try {
     const sweep = gridOf({ ...start, seeds, until: given.until ?? start.until ?? UNTIL_DEFAULT }, vary, given.engine);
+    const faults = faultsOfRuns(sweep.cells.map((cell) => cell.start.header));
+    refuseIdle(name, start.idleFaults, faults);
+    refuseIdleAxes(sweep.axes, faults);
     return {
       ...sweep,
       warnings: [
@@ -95,7 +99,7 @@ function startIn(
   const own = chosen ?? clustersIn(text, name, until);
   // Shards must agree on the seeds, so none is drawn at random.
   const idleFaults = own.compared.flatMap(({ scenario }) => scenario.idleFaults ?? []);
-  const start = { ...comparisonStartOf(own, seed ?? null, 1), idleFaults };
+  const start = { ...comparisonStartOf(own, seed ?? null, 1, true), idleFaults };
   if (own.compared[0]!.scenario.lesson === undefined) return start;
   return { ...start, remarks: [...start.remarks, 'A sweep uses the set-up of a lesson, and does not play its steps.'] };
 }

@@ -375,7 +375,7 @@ test('cancelled dialogs change nothing', async () => {
 test('each warning about a scenario is shown separately in the window', async () => {
   writeFileSync(
     path('odd.yaml'),
-    'synod: 1\ntitle: Odd\nprotocol: paxos\nnodes: 3\nuntil: 30\nnetwork:\n  latency: { min: 200 ms, max: 100 ms }\n',
+    'synod: 1\ntitle: Odd\nprotocol: paxos\nnodes: 3\nabout: Lab #3\nnetwork:\n  latency: { min: 800 ms }\n',
   );
   await files.openPath(path('odd.yaml'), null);
   await service.attach();
@@ -383,7 +383,7 @@ test('each warning about a scenario is shown separately in the window', async ()
   expect(told).toEqual([
     {
       title: 'Warning',
-      detail: expect.stringMatching(/^odd\.yaml, line 5: until was read as 30 µs/),
+      detail: expect.stringMatching(/^odd\.yaml, line 5: "#3" was read as a comment/),
       warning: true,
     },
     { title: 'Warning', detail: expect.stringMatching(/^odd\.yaml, line 7: .*below its min/), warning: true },

@@ -9,7 +9,8 @@ import type { SweepSpec } from '#scenario/sweep.ts';
 import type { ComparedStart } from './cluster.ts';
 import type { ComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
-import { faultsCausedBy, remarksBeside } from '#scenario/warnings/idle-faults.ts';
+import { refuseIdle } from '#scenario/parse.ts';
+import { faultsCausedBy, faultsOfRuns, remarksBeside } from '#scenario/warnings/idle-faults.ts';
 
 export interface ComparisonStart {
   readonly title: string;
@@ -32,12 +33,14 @@ export interface ComparisonStart {
 
 /**
  * @param given overrides the file's seed unless null
- * @param drawn the seed to use if the file has none
+ * @param sampled the seed to use if the file has none
+ * @param isSwept whether a sweep may yet turn on faults, and then refuses the settings that stay idle
  */
 export function comparisonStartOf(
-  { title, compared }: ReadComparison,
+  { name, title, compared }: ReadComparison,
   given: number | null,
   sampled: number,
+  isSwept = compared[0]!.scenario.sweep !== undefined,
 ): ComparisonStart {
   const runs = compared.map(({ title: own, scenario }) => ({
     own,
@@ -49,7 +52,9 @@ export function comparisonStartOf(
   const { sweep } = compared[0]!.scenario;
   // A command that all clusters share may end a fault that only one of them has.
   const caused = runs.map(({ run }) => faultsCausedBy((run.header.script ?? []).map(({ command }) => command)));
-  const elsewhere = (index: number) => caused.flat().filter((name) => !caused[index]!.includes(name));
+  const elsewhere = (index: number) => caused.flat().filter((fault) => !caused[index]!.includes(fault));
+  const shared = faultsOfRuns(runs.map(({ run }) => run.header));
+  if (!isSwept) for (const { run } of runs) refuseIdle(name, run.idleFaults, runs.length > 1 ? shared : []);
   return {
     title,
     about: compared[0]!.scenario.about,
