@@ -283,7 +283,10 @@ function validated(
     const found = remarksOn(given, result.data);
     const errors = found.filter(({ isError }) => isError).slice(0, PROBLEMS_MAX);
     if (errors.length > 0)
-      throw new ScenarioError(name, errors.map(({ path, message }) => placed(placeOf(path), message)));
+      throw new ScenarioError(
+        name,
+        errors.map(({ path, message }) => placed(placeOf(path), message)),
+      );
     const remarks = [
       ...found.map(({ path, message }) => placed(placeOf(path), message)),
       ...bareNodeRemarks({ ...fields, names: result.data.names }).map(({ path, message }) =>
@@ -295,12 +298,17 @@ function validated(
       return lack === null ? one : { ...one, forewarning: placed(placeOf(['expect', index]), lack) };
     });
     const lesson = result.data.steps && lessonIn(written, result.data, remarks);
-    const idle = idleFaultsIn(result.data, (given as Plain).network, lesson).map(({ path, message, unlessOn, refused }) => {
-      const remark = placed(placeOf(path), message);
-      return { remark, unlessOn, ...(refused && { problem: remark }) };
-    });
+    const idle = idleFaultsIn(result.data, (given as Plain).network, lesson).map(
+      ({ path, message, unlessOn, refused }) => {
+        const remark = placed(placeOf(path), message);
+        return { remark, unlessOn, ...(refused && { problem: remark }) };
+      },
+    );
     const idleFaults = idle.map((one) => ({ ...one, remark: one.remark.text }));
-    refuseIdle(name, idleFaults.filter(({ unlessOn }) => unlessOn.length === 0));
+    refuseIdle(
+      name,
+      idleFaults.filter(({ unlessOn }) => unlessOn.length === 0),
+    );
     const fieldRemarks = [...idle.flatMap(({ remark, problem }) => (problem ? [] : remark)), ...remarks];
     // A trace's headings and blank lines are kept as comments too.
     const comments = 'trace' in given || /#|\/\//.test(text) ? commentsOfFile(document, result.data) : [];

@@ -4,6 +4,7 @@ import { DropdownMenuItem } from 'reka-ui';
 import { computed, shallowRef, watch } from 'vue';
 import { serviceFacts } from '#view/results/service-text.ts';
 import type { ServiceSeries } from '#cluster/results/series.ts';
+import { noFiguresText, unimitatedIn } from '#cluster/world/differences.ts';
 import { serviceSvg } from '#view/chart/service-svg.ts';
 import { runCaption } from '#view/text/results-report.ts';
 import TextMenu from '../../components/TextMenu.vue';
@@ -21,9 +22,12 @@ const places = usePlaces();
 const bridge = useBridge();
 const series = shallowRef<ServiceSeries | null>(null);
 const problem = shallowRef('');
-const clusters = computed(() => (series.value === null ? [] : [{ title: '', series: series.value }]));
+const difference = computed(() => unimitatedIn(run.world?.exposure)[0]);
+const clusters = computed(() =>
+  series.value === null || difference.value ? [] : [{ title: '', series: series.value }],
+);
 const facts = computed(() => {
-  if (series.value === null) return [];
+  if (series.value === null || difference.value) return [];
   const aborts = series.value.aborts.reduce((sum, [, count]) => sum + count, 0);
   return serviceFacts(series.value.service, aborts, places.moment);
 });
@@ -34,7 +38,7 @@ const pictures = usePictureOffers({
   svg,
   canvas: () => canvasOf(svg()),
   get disabled() {
-    return series.value === null;
+    return clusters.value.length === 0;
   },
 });
 
@@ -54,7 +58,7 @@ watch(
 <template>
   <div class="service" role="group" aria-label="Over time" tabindex="0">
     <LowerTools>
-      <TextMenu text="Copy" aria-label="Copy the charts" :disabled="series === null">
+      <TextMenu text="Copy" aria-label="Copy the charts" :disabled="clusters.length === 0">
         <DropdownMenuItem v-for="{ title, perform } in pictures" :key="title" class="menu-item" @select="perform">
           {{ title }}
         </DropdownMenuItem>
@@ -66,8 +70,9 @@ watch(
         <dd>{{ text }}</dd>
       </div>
     </dl>
+    <p v-else-if="difference">{{ noFiguresText(difference.text) }}</p>
     <p v-else class="muted-text">{{ series === null ? problem : 'The cluster has received no requests yet.' }}</p>
-    <ServiceChart stacked :clusters="clusters" />
+    <ServiceChart v-if="!difference" stacked :clusters="clusters" />
   </div>
 </template>
 

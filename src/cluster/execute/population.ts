@@ -30,7 +30,19 @@ export function addServer(cluster: Cluster, wanted?: NodeId, beside?: NodeId): N
   }
   loseAtCut(cluster, caught);
   cluster.bringUp(state, 'new');
+  if (incarnation === 0) requestMembership(cluster, node);
   return node;
+}
+
+/**
+ * Asks the leader to count a new server, as `etcdctl member add` does, so that it counts even if it never starts. Without
+ * a leader, or if its ID had another disk before, the server has to ask by itself.
+ */
+function requestMembership(cluster: Cluster, node: NodeId): void {
+  const { protocol, config, header, roles } = cluster;
+  if (!protocol.addsAtOnce?.(config) || roles.leader === null || header.nonVoting?.includes(node)) return;
+  const change = protocol.request({ type: 'change-members', add: [node], remove: [] }, header.engine);
+  cluster.ask(cluster.stateOf(roles.leader), 'operator', change);
 }
 
 /** Removes a server. Packets on their way to it are lost on arrival. @throws CommandError for the last server */

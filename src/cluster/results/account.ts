@@ -51,6 +51,7 @@ export class Account {
   /** Each server that believes that it leads, with whether it has been replaced. */
   readonly #leading = new Map<NodeId, boolean>();
   #serving: NodeId | null = null;
+  #difference: { readonly at: number; readonly text: string } | null = null;
   /** The requests whose values are chosen, whether or not their askers know. */
   readonly #chosen = new WeakSet<ServiceRequest>();
   #memberChanges: Period['memberChanges'] = null;
@@ -106,6 +107,9 @@ export class Account {
       }
       case 'leader':
         this.#serving = record.leader;
+        return;
+      case 'difference':
+        this.#difference = record;
         return;
       case 'members':
         this.#memberChanges = record.waiting;
@@ -261,6 +265,7 @@ export class Account {
   #periodUntil(to: number): Period {
     const { from, seq, last, before, tallies, counts } = this.#open;
     const changes = [...this.#open.changes.values()];
+    const difference = this.#difference;
     return {
       from,
       to,
@@ -273,7 +278,9 @@ export class Account {
       dropped: counts.dropped,
       violations: [...this.#open.violations],
       memberChanges: this.#memberChanges,
-      islands: tallies.map((tally) => this.#rowOf(tally, to)),
+      ...(difference && (to > difference.at || from >= difference.at)
+        ? { difference: difference.text, islands: [] }
+        : { islands: tallies.map((tally) => this.#rowOf(tally, to)) }),
     };
   }
 

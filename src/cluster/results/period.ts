@@ -24,6 +24,8 @@ export interface Period {
   readonly violations: readonly FailedCheck[];
   /** The changes of members that still wait at the end; `null` if none does. */
   readonly memberChanges: MemberChanges | null;
+  /** What the system that the run imitates would have done instead, by now. Such a period has no islands. */
+  readonly difference?: string;
   /** Those with a quorum come first. */
   readonly islands: readonly IslandRow[];
 }

@@ -57,6 +57,8 @@ export type RecordBody =
   | ({ readonly type: 'repeat'; readonly node: NodeId } & Repeat)
   /** A change of the leader that can reach a quorum. */
   | { readonly type: 'leader'; readonly leader: NodeId | null }
+  /** The run has met a known difference of the system that it imitates. Only the first is recorded. */
+  | { readonly type: 'difference'; readonly text: string }
   /** A change of `Leadership.isVacant`. */
   | { readonly type: 'vacancy'; readonly isVacant: boolean }
   /** `nodes` are those that the fault struck; none for a repair or a change of the whole network. */

@@ -1,5 +1,6 @@
 import { isStep, type EventPlace, type RunEvent } from '../events/events.ts';
 import { repeatRevealedBy } from '../world/repeats.ts';
+import { unimitatedIn } from '../world/differences.ts';
 import type { ChosenWorld, World } from '../world/world.ts';
 import { isAborted } from '#protocols/kit/face/face.ts';
 import type { AnyProtocol, NodeId } from '#protocols/kit/protocol.ts';
@@ -64,6 +65,7 @@ export class ServiceLog {
   /** The leadership that takes over from `at` on, once that instant is complete. */
   private afterStalls: { readonly at: number; readonly leadership: Leadership } | null = null;
   private chosenCount = 0;
+  private hasDiffered = false;
   private memberChanges: MemberChanges | null = null;
   /** Whether the step that is being read is a server's start, in which it loads a snapshot of its own. */
   private isStarting = false;
@@ -136,6 +138,7 @@ export class ServiceLog {
     else if ((event.type === 'lost' || event.type === 'waiting') && event.cause === 'dropped')
       this.record({ type: 'dropped' });
     if (event.type === 'added') this.followMembers(event, world);
+    if (world.exposure !== undefined && !this.hasDiffered) this.followDifferences(world);
     const loss = event.type === 'start' ? diskLossOf(event, world, this.protocol) : null;
     if (loss !== null) this.record({ type: 'disk loss', loss });
     if (isStep(event.type)) this.isStarting = event.type === 'start';
@@ -172,6 +175,13 @@ export class ServiceLog {
         this.record({ type: 'decided', count: 1, node, value: told, origin, requests });
       }
     }
+  }
+
+  private followDifferences({ exposure }: World): void {
+    const [first] = unimitatedIn(exposure);
+    if (first === undefined) return;
+    this.hasDiffered = true;
+    this.record({ type: 'difference', text: first.text });
   }
 
   private followMembers(event: RunEvent, world: World): void {

@@ -21,6 +21,9 @@ import type { World } from './world-types.ts';
 /** Keeps snapshots of the world small. No measured case comes near it. */
 const CHANGES_MAX = 30;
 
+/** etcd's `HealthInterval`: it adds a member only if every voter has been connected for this long, µs. */
+const HEALTH_INTERVAL_US = 5_000_000;
+
 export const HANDS_OVER = 'hands over';
 export const LOSES_POWER = 'without power';
 
@@ -42,12 +45,13 @@ const TRAITS: { readonly [type in EventType]?: string } = {
   retimed: PACKETS,
 };
 
-export function createExposure({ config, network }: RunHeader): Exposure {
+export function createExposure({ config, network, presets, nonVoting = [] }: RunHeader): Exposure {
   return {
+    like: presets?.like,
     disturbances: [],
     settings: [{ at: 0, config, network }],
     traits: [],
-    circumstances: [],
+    circumstances: nonVoting.length > 1 ? [{ name: 'several-non-voters', at: 0 }] : [],
     hasTimedOut: false,
   };
 }
@@ -58,14 +62,18 @@ export function exposedTo(seen: Exposure, event: RunEvent, world: World): Exposu
   const joining = joiningAfter(seen.joining ?? NOBODY, event, world);
   if (joining.length === 0 && !seen.joining?.length) return next;
   const followed = sameJson(joining, seen.joining) ? next : { ...next, joining };
-  return joining.some((node) => isAbsent(node, event, world)) ? meeting(followed, 'added-member-absent') : followed;
+  return joining.some((node) => isAbsent(node, event, world))
+    ? meeting(followed, 'added-member-absent', event)
+    : followed;
 }
 
 function afterEvent(seen: Exposure, event: RunEvent, world: World): Exposure {
   if (ROUTINE.has(event.type)) return seen;
   switch (event.type) {
     case 'send':
-      return isClient(event.node) && world.nonVoting.includes(event.to) ? meeting(seen, 'non-voter-asked') : seen;
+      return isClient(event.node) && world.nonVoting.includes(event.to)
+        ? meeting(seen, 'non-voter-asked', event)
+        : seen;
     case 'lost':
     case 'waiting':
       return event.cause === 'dropped' ? withTrait(seen, PACKETS) : seen;
@@ -84,16 +92,11 @@ function afterEvent(seen: Exposure, event: RunEvent, world: World): Exposure {
       return isUnpowered ? seen : striking(seen, event, world, isPlain ? 'killed' : 'crashed within a step');
     }
     case 'start':
-      if (event.disk === 'new') return seen;
-      if (event.disk === 'kept' || isClient(event.node)) return striking(seen, event, world, 'restarted');
-      if (event.disk !== 'erased') return striking(seen, event, world, 'restarted with a damaged disk');
-      return striking(meeting(seen, 'erased-disk'), event, world, 'restarted with an erased disk');
+      return onStart(seen, event, world);
     case 'fault':
       return onFault(seen, event, world);
-    case 'added': {
-      const isDegraded = reachableVoters(world)?.length !== votersOf(world).length && leaderOf(world) !== null;
-      return changingMembers(isDegraded ? meeting(seen, 'added-while-degraded') : seen);
-    }
+    case 'added':
+      return changingMembers(adding(seen, event, world), event);
     case 'removed':
       return withTrait(seen, 'a change of members');
     case 'partition':
@@ -110,6 +113,26 @@ function afterEvent(seen: Exposure, event: RunEvent, world: World): Exposure {
 }
 
 type EventOf<Type> = Extract<RunEvent, { type: Type }>;
+
+function onStart(before: Exposure, event: EventOf<'start'>, world: World): Exposure {
+  const { node, at, disk } = event;
+  const isLateVoter = at > 0 && !isClient(node) && !world.nonVoting.includes(node);
+  const seen = isLateVoter ? { ...before, startedAt: at } : before;
+  if (disk === 'new') return seen;
+  if (disk === 'kept' || isClient(node)) return striking(seen, event, world, 'restarted');
+  if (disk !== 'erased') return striking(seen, event, world, 'restarted with a damaged disk');
+  return striking(meeting(seen, 'erased-disk', event), event, world, 'restarted with an erased disk');
+}
+
+/** The founders count as connected since before the run. */
+function adding(seen: Exposure, event: RunEvent, world: World): Exposure {
+  const voters = votersOf(world);
+  const asked = leaderOf(world)?.node ?? voters[0]!;
+  if (event.at > 0 && voters.some((node) => !reaches(world, asked, node)))
+    return meeting(seen, 'added-while-degraded', event);
+  const isSoon = event.at - (seen.startedAt ?? -Infinity) < HEALTH_INTERVAL_US;
+  return isSoon ? meeting(seen, 'added-soon-after-start', event) : seen;
+}
 
 function onTimer(seen: Exposure, { node, name, at }: EventOf<'timer'>, world: World): Exposure {
   const timer = world.nodes.get(node)!.timers.get(name);
@@ -138,12 +161,13 @@ function onRequest(seen: Exposure, event: EventOf<'request'>, world: World): Exp
   const { type, add = [], remove = [] } = JSON.parse(event.body) as { type: string; add?: NodeId[]; remove?: NodeId[] };
   if (type === 'change-members') {
     const [voters, reachable] = [votersOf(world), reachableVoters(world)];
-    const changed = changingMembers(seen);
+    // The engine's own request to add a server follows its `added` event.
+    const adds = event.client !== 'operator' && add.some((node) => !voters.includes(node));
+    const changed = changingMembers(adds ? adding(seen, event, world) : seen, event);
     if (reachable === null) return changed;
-    if (add.length > 0 && reachable.length < voters.length) return meeting(changed, 'added-while-degraded');
     const left = (nodes: readonly NodeId[]): number => nodes.filter((node) => !remove.includes(node)).length;
     const losesQuorum = left(reachable) < reachable.length && 2 * left(reachable) <= left(voters);
-    return losesQuorum ? meeting(changed, 'removal-loses-quorum') : changed;
+    return losesQuorum ? meeting(changed, 'removal-loses-quorum', event) : changed;
   }
   // The engine's own requests follow from commands that have events of their own.
   if (event.client === 'operator') return seen;
@@ -158,9 +182,11 @@ const votersOf = ({ members, founders }: World): readonly NodeId[] => members?.m
 function reachableVoters(world: World): NodeId[] | null {
   const leader = leaderOf(world)?.node;
   if (leader === undefined) return null;
-  return votersOf(world).filter(
-    (node) => world.nodes.get(node)?.up && connected(world.groups, leader, node) && isLinkOpen(world, leader, node),
-  );
+  return votersOf(world).filter((node) => reaches(world, leader, node));
+}
+
+function reaches(world: World, from: NodeId, to: NodeId): boolean {
+  return world.nodes.get(to)?.up === true && connected(world.groups, from, to) && isLinkOpen(world, from, to);
 }
 
 /** The same fault on several nodes at one instant is one disturbance. */
@@ -204,13 +230,14 @@ function withSettings(seen: Exposure, next: Exposure['settings'][number]): Expos
     : { ...seen, settings };
 }
 
-const changingMembers = (seen: Exposure): Exposure =>
-  withTrait(meeting(seen, 'members-changed'), 'a change of members');
+const changingMembers = (seen: Exposure, event: RunEvent): Exposure =>
+  withTrait(meeting(seen, 'members-changed', event), 'a change of members');
 
 function withTrait(seen: Exposure, trait: string): Exposure {
   return seen.traits.includes(trait) ? seen : { ...seen, traits: [...seen.traits, trait] };
 }
 
-function meeting(seen: Exposure, one: Circumstance): Exposure {
-  return seen.circumstances.includes(one) ? seen : { ...seen, circumstances: [...seen.circumstances, one] };
+function meeting(seen: Exposure, name: Circumstance, { at }: RunEvent): Exposure {
+  if (seen.circumstances.some((one) => one.name === name)) return seen;
+  return { ...seen, circumstances: [...seen.circumstances, { name, at }] };
 }

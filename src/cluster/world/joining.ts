@@ -1,8 +1,9 @@
 /**
- * Follows the servers that have been added as voters, but are no members yet. Synod lets them catch up first, whereas a
- * real system may count them at once. In both functions, `world` is the state before the event.
+ * Follows the servers that have been added as voters, but that must be reachable to become members, whereas a real
+ * system may count them at once. In both functions, `world` is the state before the event.
  */
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import { protocolNamed } from '#protocols/kits.ts';
 import type { RunEvent } from '../events/events.ts';
 import { nodeFaultNamed } from '../network/faults/conditions.ts';
 import { connected } from '../network/topology.ts';
@@ -13,15 +14,17 @@ import type { World } from './world-types.ts';
 /** Deleting such a server does not end its joining: only a change of members does. */
 export function joiningAfter(joining: readonly NodeId[], event: RunEvent, world: World): readonly NodeId[] {
   switch (event.type) {
-    case 'added':
-      return world.nonVoting.includes(event.node) ? joining : changed(joining, [event.node], [], world);
+    case 'added': {
+      const isCounted = world.nonVoting.includes(event.node) || (addsAtOnce(world) && leaderOf(world) !== null);
+      return isCounted ? joining : changed(joining, [event.node], [], world);
+    }
     case 'request': {
       const {
         type,
         add = [],
         remove = [],
       } = JSON.parse(event.body) as { type: string; add?: NodeId[]; remove?: NodeId[] };
-      return type === 'change-members' ? changed(joining, add, remove, world) : joining;
+      return type === 'change-members' ? changed(joining, addsAtOnce(world) ? [] : add, remove, world) : joining;
     }
     case 'members':
       return joining.filter((node) => !event.members.includes(node));
@@ -31,6 +34,8 @@ export function joiningAfter(joining: readonly NodeId[], event: RunEvent, world:
       return joining;
   }
 }
+
+const addsAtOnce = ({ protocol, config }: World): boolean => protocolNamed(protocol).addsAtOnce?.(config) === true;
 
 function changed(
   joining: readonly NodeId[],

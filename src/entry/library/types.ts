@@ -438,6 +438,8 @@ export interface RunResult {
     readonly act: string;
     /** Its name in the window, by what moved, such as `n9 cut off`. */
     readonly title: string;
+    /** With `like`: what the real system would have done instead. Such a period has no islands. */
+    readonly difference?: string;
     readonly islands: readonly IslandResult[];
   }[];
   /** For a given state: whether a run can reach it. */
@@ -454,6 +456,8 @@ export interface RunResult {
     readonly status: 'measured' | 'unmeasured' | 'differs';
     readonly unmeasured: readonly string[];
     readonly differences: readonly string[];
+    /** Those that change the outcome. `service` and `periods` have no figures from the first on. */
+    readonly unimitated?: readonly string[];
     /** Set if a fault's length lies between those measured. */
     readonly interpolated?: true;
     /** The measurements that cover the run. */

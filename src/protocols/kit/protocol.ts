@@ -390,6 +390,8 @@ export interface Protocol<State, Message, Config, Request> {
    * `poll` µs, and stops after `timeout` µs at the latest. @default a leader stops at once
    */
   handOver?(config: Config, to: NodeId): { readonly request: Request; readonly poll: number; readonly timeout: number };
+  /** Whether adding a server changes the members at once. @default the server asks to join, and catches up first */
+  addsAtOnce?(config: Config): boolean;
 
   /** Describes a message, without sender and receiver: `promised 3.1; it had accepted 2.3 = "red"`. */
   describe(message: Message): string;

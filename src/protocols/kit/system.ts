@@ -7,6 +7,8 @@ export interface SystemObjection {
   readonly text: string;
   /** True if the system would not start with its `flags`; false if it has no way to run with this value. */
   readonly refuses: boolean;
+  /** The system only rounds the value, by less than the error of a prediction. */
+  readonly isSlight?: true;
 }
 
 /** A setting under the system's own name. */
@@ -28,6 +30,7 @@ export type Circumstance =
   | 'members-changed'
   | 'added-member-absent'
   | 'added-while-degraded'
+  | 'added-soon-after-start'
   | 'removal-loses-quorum';
 
 /** When a TCP connection that gets nothing through is closed. Times are µs. */

@@ -33,6 +33,7 @@ export const etcd: RealSystem<RaftConfig> = {
     reads: 'quorum',
     followers: 'forward',
     changes: 'single',
+    joining: 'at-once',
     maxInflight: MAX_INFLIGHT,
     syncMode: 'group',
     // `defaultBatchInterval` in server/mvcc/backend/backend.go.
@@ -60,8 +61,9 @@ export const etcd: RealSystem<RaftConfig> = {
     'several-non-voters': 'etcd refuses a second learner',
     'non-voter-asked': 'an etcd learner refuses writes and linearizable reads',
     'added-member-absent':
-      'etcd counts an added member towards its quorum at once, even while it is down or cut off, so it can lose its quorum where Synod does not',
+      'etcd counts an added member at once, whereas this one was down or cut off before a leader had added it',
     'added-while-degraded': 'etcd refuses to add a member while a voter is unreachable',
+    'added-soon-after-start': 'etcd refuses to add a member within 5 s after another was added or restarted',
     'removal-loses-quorum': 'etcd refuses to remove a healthy member that its quorum needs',
   },
   flags: (config) =>
@@ -77,13 +79,15 @@ export const etcd: RealSystem<RaftConfig> = {
         refuses: true,
       });
     const lack = (field: keyof RaftConfig, text: string) => found.push({ field, text: `etcd ${text}`, refuses: false });
+    const round = (field: keyof RaftConfig, text: string) =>
+      found.push({ field, text: `etcd ${text}`, refuses: false, isSlight: true });
     // etcd sees only the rounded values of the flags.
     const [interval, timeout] = [wholeMs(heartbeat), wholeMs(electionMin)];
     if (timeout < HEARTBEATS_MIN * interval) refuse(`below five heartbeats (${HEARTBEATS_MIN * interval} ms)`);
     else if (timeout > ELECTION_MAX_MS) refuse('above 50 s');
-    else if (timeout % interval !== 0) lack('electionMin', 'rounds its election timeout down to whole heartbeats');
-    else if (electionMin % MS !== 0) lack('electionMin', 'takes its election timeout in whole milliseconds');
-    if (heartbeat % MS !== 0) lack('heartbeat', 'takes its heartbeat in whole milliseconds');
+    else if (timeout % interval !== 0) round('electionMin', 'rounds its election timeout down to whole heartbeats');
+    else if (electionMin % MS !== 0) round('electionMin', 'takes its election timeout in whole milliseconds');
+    if (heartbeat % MS !== 0) round('heartbeat', 'takes its heartbeat in whole milliseconds');
     if (electionMax !== 2 * electionMin) lack('electionMax', 'always waits between one and two election timeouts');
     if (!checkQuorum) lack('checkQuorum', 'cannot switch CheckQuorum off');
     if (reads === 'log' || reads === 'lease') lack('reads', 'has only ReadIndex and local (serializable) reads');

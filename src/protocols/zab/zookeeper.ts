@@ -5,6 +5,8 @@ import type { ZabConfig } from './machine/config.ts';
 const MS = 1000;
 /** `FastLeaderElection.finalizeWait`, a constant. */
 const FINALIZE_WAIT_US = 200 * MS;
+/** A prediction that is further off than this share counts as a miss. */
+const SLIGHT = 0.2;
 const LIMITS = ['syncLimit', 'initLimit'] as const;
 
 export const zookeeper: RealSystem<ZabConfig> = {
@@ -58,10 +60,12 @@ export const zookeeper: RealSystem<ZabConfig> = {
       .join('\n'),
   objections(config) {
     const found: SystemObjection[] = [];
-    const add = (field: keyof ZabConfig, text: string) =>
-      found.push({ field, text: `ZooKeeper ${text}`, refuses: false });
     const copied = zookeeper.toNative(config);
     const real = zookeeper.fromNative(copied);
+    const add = (field: keyof ZabConfig, text: string) => {
+      const isSlight = Math.abs(Number(real[field]) / Number(config[field]) - 1) <= SLIGHT;
+      found.push({ field, text: `ZooKeeper ${text}`, refuses: false, ...(isSlight && { isSlight }) });
+    };
     for (const limit of LIMITS) {
       if (config[limit] !== real[limit])
         add(limit, `takes ${limit} in whole ticks of ${copied.tickTime} ms: the closest is ${limit}=${copied[limit]}`);

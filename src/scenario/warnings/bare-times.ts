@@ -44,7 +44,9 @@ export function isTooShort(value: unknown): boolean {
  */
 export function endsTooSoon(until: number, moments: readonly number[], roundTrip: number): boolean {
   const missed = moments.filter((at) => at >= until).length;
-  return until < Math.max(BARE_TIME_US, roundTrip) || (missed > 0 && (missed === moments.length || until <= BARE_UNTIL_MAX));
+  return (
+    until < Math.max(BARE_TIME_US, roundTrip) || (missed > 0 && (missed === moments.length || until <= BARE_UNTIL_MAX))
+  );
 }
 
 export function bareMsRemark(value: number): string {

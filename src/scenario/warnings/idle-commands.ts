@@ -57,7 +57,8 @@ function adviceIfEmpty(command: Command): string | null {
     case 'network':
     case 'link': {
       if (command.settings === null || Object.keys(command.settings).length > 0) return null;
-      const reset = command.type === 'link' ? `. To give these links the network's settings, write "settings: null"` : '';
+      const reset =
+        command.type === 'link' ? `. To give these links the network's settings, write "settings: null"` : '';
       return `To cause a fault, write for example "settings: { loss: 10 % }"${reset}`;
     }
     default:

@@ -150,7 +150,10 @@ export function problemsBeside(idle: readonly IdleRemark[] = [], faults: readonl
 /** Returns the faults that these commands may have turned on, and the choices that they make. */
 export function faultsCausedBy(commands: readonly Command[]): string[] {
   const causes = commands.flatMap((command, index) => namingsOf({ command, path: [], index })).filter(turnsOn);
-  return [...new Set([...causes.map(({ fault }) => fault.name), ...commands.flatMap(choicesOf)]), ...(commands.some(mayCut) ? [CUT] : [])];
+  return [
+    ...new Set([...causes.map(({ fault }) => fault.name), ...commands.flatMap(choicesOf)]),
+    ...(commands.some(mayCut) ? [CUT] : []),
+  ];
 }
 
 /** Returns what some of these runs turn on, at the start or later. */

@@ -65,9 +65,10 @@ export function toScenario(
 ): string {
   const { header } = run;
   const { all, played, comments } = savedLines(run, around);
-  const kept = withoutIdle(header, journalWithLeaderPlaceholders({ header, journal: played }).filter(
-    ({ command }) => !isOfProgram(command, header),
-  ));
+  const kept = withoutIdle(
+    header,
+    journalWithLeaderPlaceholders({ header, journal: played }).filter(({ command }) => !isOfProgram(command, header)),
+  );
   const trace = traceIn(kept);
   const journal = trace?.rest ?? kept;
   const textOf = tracePrinter(header);

@@ -15,8 +15,16 @@ export function periodsJson(periods: readonly Period[], protocol: AnyProtocol) {
   const rowJson = (row: IslandRow, period: Period) =>
     Object.fromEntries(fields.map(([name, field]) => [name, field.json(row, protocol, period)])) as RowJson;
   return periods.map((period) => {
-    const { from, to, seq, act, title, islands } = period;
-    return { from, to, seq, act, title, islands: islands.map((row) => rowJson(row, period)) };
+    const { from, to, seq, act, title, difference, islands } = period;
+    return {
+      from,
+      to,
+      seq,
+      act,
+      title,
+      ...(difference && { difference }),
+      islands: islands.map((row) => rowJson(row, period)),
+    };
   });
 }
 

@@ -2,6 +2,7 @@
  * Tells a period in at most three sentences, for *Story* and the terminal: what was decided, who waited and why, and what
  * was lost or caught up. A sentence about servers stays within one island.
  */
+import { noFiguresText } from '#cluster/world/differences.ts';
 import { breachSentence } from '#cluster/world/violations.ts';
 import type { AnyProtocol } from '#protocols/kit/protocol.ts';
 import { capital } from '#util/format.ts';
@@ -28,8 +29,9 @@ export interface PeriodStory {
 /** @param isCurrent whether the period still lasts, so that what waits is told in the present tense */
 export function tellPeriod(period: Period, protocol: AnyProtocol, isCurrent = false): PeriodStory {
   const telling = { period, protocol, isCurrent };
-  const all = factsOf(telling);
   const breach = period.violations.length === 0 ? [] : [breachSentence(protocol, period.violations)];
+  if (period.difference !== undefined) return { told: [noFiguresText(period.difference), ...breach], more: [] };
+  const all = factsOf(telling);
   const room = SENTENCES_MAX - breach.length;
   let told = weightiest(all, room);
   if (ownFact(telling, told) !== null) {

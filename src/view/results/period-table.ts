@@ -42,6 +42,10 @@ export function periodLines(
   columns: readonly PeriodColumn[],
   protocol: AnyProtocol,
 ): PeriodLine[] {
+  if (period.difference !== undefined) {
+    const [cells, note] = [columns.map(() => ({ text: '' })), `no figures: ${period.difference}`];
+    return [{ period, isFirst: true, span: 1, from, island: '', cells, note }];
+  }
   const idle = period.islands.filter(({ quorum, longest }) => !quorum && longest === null);
   const groups = period.islands.flatMap((row) => (row === idle[0] ? [idle] : idle.includes(row) ? [] : [[row]]));
   return groups.map((rows, index) => {

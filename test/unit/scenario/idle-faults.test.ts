@@ -45,7 +45,9 @@ describe('a fault without settings', () => {
     const needsFigure = ['clock', 'slow-disk'].includes(fault.name);
     const { remarks, commands } = read(listed(needsFigure ? `${bare}, ${adviceIn(refusalOf(listed(bare)))}` : bare));
     expect(remarks).toEqual([]);
-    expect(fault.active({ ...defaultsOf(fault), ...(commands[0]!.command as { settings: object }).settings })).toBe(true);
+    expect(fault.active({ ...defaultsOf(fault), ...(commands[0]!.command as { settings: object }).settings })).toBe(
+      true,
+    );
   });
 
   it.each(linkFaults)('of links is refused with such settings: $name', (fault) => {

@@ -73,6 +73,7 @@ test('commands accept times or conditions, node names or numbers, and settings w
   const { header, until } = scenarioRun(
     parseScenario(
       `${head}until: 1 min
+client: {}
 links:
   - from: n1
     to: 2

@@ -13,8 +13,10 @@ export function statusText({ status, cases: [first] }: Reality): string {
 }
 
 /** Returns the verdict as clauses in lower case, the gravest first. */
-export function realityLines({ system, unmeasured, differences, cases, interpolated }: Reality): string[] {
-  const lines = differences.map((text) => `known difference: ${text}`);
+export function realityLines({ system, unmeasured, differences, unimitated, cases, interpolated }: Reality): string[] {
+  const lines = differences.map(
+    (text) => `known difference: ${text}${unimitated?.includes(text) ? '; no figures are given from then on' : ''}`,
+  );
   if (unmeasured.length > 0) {
     const more = unmeasured.length > NAMED_MAX ? [`and ${unmeasured.length - NAMED_MAX} more`] : [];
     lines.push(`not compared with a real ${system}: ${[...unmeasured.slice(0, NAMED_MAX), ...more].join('; ')}`);

@@ -3,6 +3,7 @@
  * and figure form a kind. A run is measured if it is of such a kind, and each quantity is within that kind's range.
  */
 import type { RunHeader } from '#cluster/setup/run.ts';
+import { unimitatedIn } from '#cluster/world/differences.ts';
 import type { Exposure } from '#cluster/world/exposure-types.ts';
 import { ENGINE_MEASURED } from '#protocols/kit/engine.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
@@ -20,6 +21,8 @@ export interface Reality {
   readonly unmeasured: readonly string[];
   /** What the real system is known to do instead, as sentences without their full stops. */
   readonly differences: readonly string[];
+  /** Those of them that change the outcome, so that the run has no figures from then on; absent if there are none. */
+  readonly unimitated?: readonly string[];
   /** Set if a fault's length lies between those measured. TCP's backoff makes figures jump between lengths. */
   readonly interpolated?: true;
   /** The cases that cover the run; empty unless it is measured. */
@@ -39,8 +42,15 @@ export function realityOf(header: RunHeader, exposure?: Exposure): Reality | und
   const system = systemOf(header);
   if (system === undefined) return undefined;
   if (exposure === undefined) return verdict(system.title, [EARLIER], [], []);
-  if (!cache.has(exposure)) cache.set(exposure, judge(system, header, exposure));
+  if (!cache.has(exposure)) {
+    const unimitated = unimitatedIn(exposure).map(({ text }) => text);
+    cache.set(exposure, withUnimitated(judge(system, header, exposure), unimitated));
+  }
   return cache.get(exposure);
+}
+
+function withUnimitated(reality: Reality, texts: readonly string[]): Reality {
+  return texts.length === 0 ? reality : { ...reality, unimitated: [...new Set(texts)] };
 }
 
 const EARLIER = 'the model of an earlier Synod';
@@ -50,12 +60,16 @@ export function mergedReality(runs: readonly (Reality | undefined)[]): Reality |
   const all = [...new Set(runs)].filter((one) => one !== undefined);
   if (all.length === 0) return undefined;
   const cases = new Map(all.flatMap((one) => one.cases).map((one) => [one.name, one]));
-  return verdict(
+  const merged = verdict(
     all[0]!.system,
     all.flatMap((one) => one.unmeasured),
     all.flatMap((one) => one.differences),
     [...cases.values()],
     all.some((one) => one.interpolated),
+  );
+  return withUnimitated(
+    merged,
+    all.flatMap((one) => one.unimitated ?? []),
   );
 }
 
@@ -94,8 +108,7 @@ function verdict(
 }
 
 function judge(system: KnownSystem, header: RunHeader, exposure: Exposure): Reality {
-  const circumstances = exposure.circumstances.concat((header.nonVoting?.length ?? 0) > 1 ? 'several-non-voters' : []);
-  const differences = circumstances.flatMap((one) => system.differences[one] ?? []);
+  const differences = exposure.circumstances.flatMap(({ name }) => system.differences[name] ?? []);
   if (header.engine < ENGINE_MEASURED) return verdict(system.title, [EARLIER], differences, []);
   differences.push(...exposure.settings.flatMap(({ config }) => system.objections(config).map(({ text }) => text)));
   const profile = profileOf(system, header, exposure);

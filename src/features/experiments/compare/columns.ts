@@ -79,126 +79,133 @@ function latencyColumn(
   };
 }
 
-/** The columns of CSV and JSON files. Append new ones, because programs may read columns by position. */
-const fileColumns: readonly MeasureColumn[] = [
-  {
-    id: 'decisions',
-    title: 'Decisions',
-    meaning:
-      'Client values that were chosen. An aborted transaction does not count, nor does a retry that enters a log again.',
-    unit: '',
-    value: ({ decisions }) => decisions,
-    text: count,
-    best: 'highest',
-  },
-  {
-    id: 'messages',
-    title: 'Messages per decision',
-    meaning:
-      'All messages from one server to another, also heartbeats, elections and announcements, divided by the number of decisions and aborts.',
-    unit: '',
-    value: (measured) => perDecision(measured.messages, measured),
-    text: short,
-    needsAnswer: true,
-    best: 'lowest',
-  },
-  {
-    id: 'bytes',
-    title: 'Bytes per decision',
-    meaning: 'Bytes in these messages, divided by the number of decisions and aborts.',
-    unit: 'bytes',
-    value: (measured) => perDecision(measured.bytes, measured),
-    text: bytesText,
-    needsAnswer: true,
-    best: 'lowest',
-  },
-  latencyColumn('median', 'Median wait', 'The median latency, under its earlier name.', ({ median }) => median, {
-    quantile: 'median',
-    needsAnswer: true,
-  }),
-  latencyColumn('p99', 'p99 wait', 'The p99 latency, however few writes there are.', ({ p99 }) => p99, {
-    quantile: 'p99',
-    needsAnswer: true,
-  }),
-  {
-    id: 'leaderless',
-    title: 'No leader',
-    meaning: 'Time during which no leader could reach a quorum.',
-    unit: 'µs',
-    value: ({ leaderless }) => leaderless,
-    lacks: lacksLeader,
-    text: latencyText,
-    best: 'lowest',
-  },
-  {
-    id: 'elections',
-    title: 'Elections',
-    meaning: 'How often a server became leader.',
-    unit: '',
-    value: ({ elections }) => elections,
-    lacks: lacksLeader,
-    text: count,
-    best: 'lowest',
-  },
-  {
-    id: 'stale-reads',
-    title: 'Stale reads refused',
-    meaning:
-      'Reads that a deposed leader did not answer, because it could no longer be sure that it had the latest value.',
-    unit: '',
-    value: ({ staleReads }) => staleReads,
-    lacks: ({ clients }) => clients === 0 && 'reads',
-    text: count,
-    best: null,
-  },
-  {
-    id: 'answered',
-    title: 'Answered',
-    meaning: 'Operations that got an answer, reads included.',
-    unit: '',
-    value: ({ service }) => service.answered,
-    text: count,
-    best: 'highest',
-  },
-  {
-    id: 'unfinished',
-    title: 'Unfinished',
-    meaning: 'Operations that are waiting for an answer, or have failed: refused, given up or lost in a crash.',
-    unit: '',
-    value: ({ service }) => service.unfinished,
-    text: count,
-    best: null,
-  },
-  latencyColumn(
-    'latency',
-    'Median latency',
-    'Half of the writes took at most this long. An unanswered write counts as longer than it has waited.',
-    ({ service }) => latencyIn(service, 'median'),
-    { quantile: 'median', needsAnswer: true },
-  ),
-  latencyColumn(
-    'latency-p99',
-    'p99 latency',
-    `99 % of the writes took at most this long. It needs ${P99_SAMPLES_MIN} answered writes.`,
-    ({ service }) => latencyIn(service, 'p99'),
-    { quantile: 'p99', needsAnswer: true },
-  ),
-  latencyColumn(
-    'outage',
-    'Longest outage',
-    'The longest time without service: requests waited, and none was answered. An abort is no answer, and the start-up does not count.',
-    ({ service }) => service.outage,
-  ),
-  latencyColumn(
-    'failover',
-    'Failover',
-    "The longest time from the loss of a leader until a newly elected one could reach a quorum. It does not depend on the clients' timeout.",
-    ({ service }) => service.failover,
-    { lacks: lacksLeader },
-  ),
-];
+/** A run that has met a known difference of its system has no figures. */
+function whileImitated(column: MeasureColumn): MeasureColumn {
+  return { ...column, value: (measured) => (measured.reality?.unimitated ? null : column.value(measured)) };
+}
 
-export const needlessElections: MeasureColumn = {
+/** The columns of CSV and JSON files. Append new ones, because programs may read columns by position. */
+const fileColumns: readonly MeasureColumn[] = (
+  [
+    {
+      id: 'decisions',
+      title: 'Decisions',
+      meaning:
+        'Client values that were chosen. An aborted transaction does not count, nor does a retry that enters a log again.',
+      unit: '',
+      value: ({ decisions }) => decisions,
+      text: count,
+      best: 'highest',
+    },
+    {
+      id: 'messages',
+      title: 'Messages per decision',
+      meaning:
+        'All messages from one server to another, also heartbeats, elections and announcements, divided by the number of decisions and aborts.',
+      unit: '',
+      value: (measured) => perDecision(measured.messages, measured),
+      text: short,
+      needsAnswer: true,
+      best: 'lowest',
+    },
+    {
+      id: 'bytes',
+      title: 'Bytes per decision',
+      meaning: 'Bytes in these messages, divided by the number of decisions and aborts.',
+      unit: 'bytes',
+      value: (measured) => perDecision(measured.bytes, measured),
+      text: bytesText,
+      needsAnswer: true,
+      best: 'lowest',
+    },
+    latencyColumn('median', 'Median wait', 'The median latency, under its earlier name.', ({ median }) => median, {
+      quantile: 'median',
+      needsAnswer: true,
+    }),
+    latencyColumn('p99', 'p99 wait', 'The p99 latency, however few writes there are.', ({ p99 }) => p99, {
+      quantile: 'p99',
+      needsAnswer: true,
+    }),
+    {
+      id: 'leaderless',
+      title: 'No leader',
+      meaning: 'Time during which no leader could reach a quorum.',
+      unit: 'µs',
+      value: ({ leaderless }) => leaderless,
+      lacks: lacksLeader,
+      text: latencyText,
+      best: 'lowest',
+    },
+    {
+      id: 'elections',
+      title: 'Elections',
+      meaning: 'How often a server became leader.',
+      unit: '',
+      value: ({ elections }) => elections,
+      lacks: lacksLeader,
+      text: count,
+      best: 'lowest',
+    },
+    {
+      id: 'stale-reads',
+      title: 'Stale reads refused',
+      meaning:
+        'Reads that a deposed leader did not answer, because it could no longer be sure that it had the latest value.',
+      unit: '',
+      value: ({ staleReads }) => staleReads,
+      lacks: ({ clients }) => clients === 0 && 'reads',
+      text: count,
+      best: null,
+    },
+    {
+      id: 'answered',
+      title: 'Answered',
+      meaning: 'Operations that got an answer, reads included.',
+      unit: '',
+      value: ({ service }) => service.answered,
+      text: count,
+      best: 'highest',
+    },
+    {
+      id: 'unfinished',
+      title: 'Unfinished',
+      meaning: 'Operations that are waiting for an answer, or have failed: refused, given up or lost in a crash.',
+      unit: '',
+      value: ({ service }) => service.unfinished,
+      text: count,
+      best: null,
+    },
+    latencyColumn(
+      'latency',
+      'Median latency',
+      'Half of the writes took at most this long. An unanswered write counts as longer than it has waited.',
+      ({ service }) => latencyIn(service, 'median'),
+      { quantile: 'median', needsAnswer: true },
+    ),
+    latencyColumn(
+      'latency-p99',
+      'p99 latency',
+      `99 % of the writes took at most this long. It needs ${P99_SAMPLES_MIN} answered writes.`,
+      ({ service }) => latencyIn(service, 'p99'),
+      { quantile: 'p99', needsAnswer: true },
+    ),
+    latencyColumn(
+      'outage',
+      'Longest outage',
+      'The longest time without service: requests waited, and none was answered. An abort is no answer, and the start-up does not count.',
+      ({ service }) => service.outage,
+    ),
+    latencyColumn(
+      'failover',
+      'Failover',
+      "The longest time from the loss of a leader until a newly elected one could reach a quorum. It does not depend on the clients' timeout.",
+      ({ service }) => service.failover,
+      { lacks: lacksLeader },
+    ),
+  ] satisfies MeasureColumn[]
+).map(whileImitated);
+
+export const needlessElections = whileImitated({
   id: 'needless-elections',
   title: 'Needless elections',
   meaning: 'Elections that replaced a leader which was only slow, or paused and resumed later.',
@@ -207,9 +214,9 @@ export const needlessElections: MeasureColumn = {
   lacks: lacksLeader,
   text: count,
   best: 'lowest',
-};
+});
 
-export const aborts: MeasureColumn = {
+export const aborts = whileImitated({
   id: 'aborts',
   title: 'Aborts',
   meaning: 'Transactions that were aborted. They are not decisions or answers, have no latency, and end no outage.',
@@ -218,9 +225,9 @@ export const aborts: MeasureColumn = {
   lacks: (protocol) => faceOf(protocol).outcome === undefined && 'aborts',
   text: count,
   best: null,
-};
+});
 
-export const campaigns: MeasureColumn = {
+export const campaigns = whileImitated({
   id: 'ballots',
   title: 'Ballots per decision',
   meaning: 'How often a proposer began phase 1, or a server began a campaign, divided by the number of decisions.',
@@ -230,9 +237,9 @@ export const campaigns: MeasureColumn = {
   text: short,
   needsAnswer: true,
   best: 'lowest',
-};
+});
 
-export const decided: MeasureColumn = {
+export const decided = whileImitated({
   id: 'decided',
   title: 'Runs that decided',
   meaning: 'The share of runs in which a client value was chosen.',
@@ -242,7 +249,7 @@ export const decided: MeasureColumn = {
   text: (share) => `${Number((100 * share).toPrecision(share > 0.99 ? 4 : 3))} %`,
   isShare: true,
   best: 'highest',
-};
+});
 
 export function countsAborts(all: readonly Pick<TitledMeasurement, 'measured'>[]): boolean {
   return all.some(({ measured }) => measured.aborts !== undefined);

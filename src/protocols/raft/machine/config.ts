@@ -119,6 +119,29 @@ export const raftSettings = defineSettings(
       help: 'How the members change: `single`, one server at a time, or `joint` consensus.',
       sample: oneOf('single', 'joint'),
     },
+    joining: {
+      type: 'choice',
+      default: 'catch-up',
+      since: 12,
+      before: 'catch-up',
+      choices: [
+        {
+          value: 'catch-up',
+          label: 'After catching up',
+          meaning: 'A new server gets the log first, and then its vote, so adding it never costs the quorum.',
+        },
+        {
+          value: 'at-once',
+          label: 'At once',
+          meaning: 'A new server counts towards the quorum as soon as it is added, even while it is down, as in etcd.',
+        },
+      ],
+      group: 'Members',
+      label: 'New servers vote',
+      tooltip: 'When a new server begins to count towards the quorum.',
+      help: 'When a new server counts towards the quorum: after its `catch-up`, or `at-once`.',
+      sample: { never: 'A member that never starts can end all progress.' },
+    },
     followers,
     clientTimeout: { ...clientTimeout, sample: between(200_000, 1_000_000) },
     retryAfter: {

@@ -54,6 +54,7 @@ export const raft: Protocol<RaftState, RaftMessage, RaftConfig, RaftRequest> = {
   decode,
   request: checkRequest,
   configure: (config) => ({ type: 'configure', config }),
+  addsAtOnce: ({ joining }) => joining === 'at-once',
   // The times are those of etcd's `MoveLeader` and `ReqTimeout`.
   handOver: ({ heartbeat, electionMin }, to) => ({
     request: { type: 'transfer', to },

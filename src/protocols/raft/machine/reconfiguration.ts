@@ -4,8 +4,9 @@
  * leader has committed an entry of its own term. Otherwise two leaders could create configurations with disjoint
  * majorities (erratum to section 4.1).
  *
- * A new server first catches up as a non-voting learner (section 4.2.1). A server that restarts with an empty disk has
- * forgotten its vote, so its old identity is removed and it joins as a new member.
+ * A new server first catches up as a non-voting learner (section 4.2.1), unless `joining` is `at-once`. A server that
+ * restarts with an empty disk has forgotten its vote, so its old identity is removed and it joins as a new
+ * member.
  */
 import { nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import { wasAdmitted } from '#protocols/log-service/database/admissions.ts';
@@ -89,7 +90,7 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   // This server has already joined and been removed. Send it the log so that it finds out.
   if (wasAdmitted(state.database, message)) return notifyRemoved(state, node, diskId);
   if (!hasProgress(leading, message)) addLearner(state, leading, message);
-  if (leading.change !== null || !hasCaughtUp(state, leading, message)) return;
+  if (leading.change !== null || !mayBeAdded(state, leading, message)) return;
   // Wait for the first commit of this term: until then, the leader may not know that the server joined before.
   if (state.commit < leading.first && !legacy(state)?.forgetsAdmissions) return;
   // If the server is still a member with its lost disk, remove that identity. The server keeps asking to join.
@@ -99,10 +100,11 @@ export function onJoin(state: ServerState, message: Join, out: Out): void {
   if (wanted.length > 0) startChange(state, leading, { members: wanted, asker: null, ticksLeft: CATCH_UP_TICKS }, out);
 }
 
-/** Whether a joining server has every committed entry, or lags by less than an election timeout. */
-function hasCaughtUp(state: ServerState, { followers }: LeaderState, member: Member): boolean {
+/** Whether a joining server need not catch up, has every committed entry, or lags by less than an election timeout. */
+function mayBeAdded(state: ServerState, { followers }: LeaderState, member: Member): boolean {
   const { commit, node, diskId, config } = state;
   if (member.node === node) return member.diskId === diskId;
+  if (config.joining === 'at-once') return true;
   const progress = followers.get(member.node);
   if (progress?.diskId !== member.diskId) return false;
   return progress.match >= commit || (legacy(state)?.keepsUp ?? keepsUp(progress.catchUp, config.electionMin));
@@ -118,7 +120,7 @@ export function advanceChange(state: ServerState, leading: LeaderState, out: Out
     return;
   }
   const added = change.members.filter((member) => !includesMember(members, member));
-  if (!added.every((member) => hasCaughtUp(state, leading, member))) return;
+  if (!added.every((member) => mayBeAdded(state, leading, member))) return;
   if (state.config.changes === 'joint')
     appendCommand(state, { type: 'members', members: change.members, old: members });
   else appendCommand(state, { type: 'members', members: nextSingleChange(state.node, members, change.members, added) });
@@ -210,7 +212,7 @@ export function expireStragglers(state: ServerState, leading: LeaderState, out: 
   const { change } = leading;
   if (change === null || --change.ticksLeft > 0) return;
   const late = change.members.filter(
-    (member) => !hasMember(config, member.node, member.diskId) && !hasCaughtUp(state, leading, member),
+    (member) => !hasMember(config, member.node, member.diskId) && !mayBeAdded(state, leading, member),
   );
   if (late.length === 0) return;
   leading.change = null;

@@ -1,4 +1,5 @@
 import { Account } from '#cluster/results/account.ts';
+import { serviceFacts } from '#view/results/service-text.ts';
 import { periodsJson } from '#view/results/period-json.ts';
 import { ServiceLog } from '#cluster/results/service-log.ts';
 import { ServiceTally } from '#cluster/results/summary.ts';
@@ -19,7 +20,7 @@ const NO_LINES: readonly string[] = [];
 
 /** The parts of a report that come from the run's account: the story, the table and the totals. */
 export class AccountReport {
-  readonly totals = new ServiceTally();
+  readonly #totals = new ServiceTally();
   readonly #world: World;
   readonly #protocol: AnyProtocol;
   readonly #mode: StoryMode;
@@ -28,6 +29,7 @@ export class AccountReport {
   readonly #account: Account;
   readonly #live: LiveStory | null;
   #chosenCount = 0;
+  #differsAt: number | null = null;
 
   /**
    * @param world the report's world, before the first event
@@ -64,6 +66,16 @@ export class AccountReport {
     return this.#live?.lines(at, true) ?? NO_LINES;
   }
 
+  /** The totals up to `at` (µs), or up to a known difference of the imitated system. */
+  service(at: number): ReturnType<ServiceTally['service']> {
+    return this.#totals.service(this.#differsAt ?? at);
+  }
+
+  /** The totals in words; none after a known difference. */
+  serviceFacts(at: number): ReturnType<typeof serviceFacts> {
+    return this.#differsAt === null ? serviceFacts(this.service(at), this.#totals.aborts) : [];
+  }
+
   periods(at: number): ReturnType<Account['periods']> {
     return this.#account.periods(at);
   }
@@ -92,7 +104,8 @@ export class AccountReport {
 
   #drain(): void {
     for (const record of this.#log.drain()) {
-      this.totals.add(record);
+      if (record.type === 'difference') this.#differsAt = record.at;
+      if (this.#differsAt === null) this.#totals.add(record);
       this.#account.add(record);
     }
   }

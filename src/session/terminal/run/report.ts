@@ -44,7 +44,7 @@ import { givenLines, givenVerdict } from './given-lines.ts';
 import { passedText } from './passed-text.ts';
 import { AccountReport } from './account-report.ts';
 import { listedSlots } from './listed-slots.ts';
-import { serviceFacts } from '#view/results/service-text.ts';
+import { imitationGaps } from '#scenario/judge/imitation.ts';
 import { realityOf } from '#cluster/checks/reality/verdict.ts';
 import { impossibleStepText, traceLines, traceRows } from './trace-table.ts';
 import { logRulesOf } from './log-table.ts';
@@ -308,6 +308,7 @@ export class RunReport {
       { failures: isImpossible ? [step] : [] },
       findings,
       this.#judge.findings(this.#violations().all, this.#script.missed(unrun)),
+      { gaps: imitationGaps(realityOf(this.#header, this.#world.exposure)) },
       program ? programFindings(program, this.#sort) : {},
       { warnings: this.warnings(ending) },
     ]);
@@ -344,7 +345,7 @@ export class RunReport {
         };
       }),
       packets: counters,
-      service: this.#account.totals.service(at),
+      service: this.#account.service(at),
       periods: this.#account.json(at),
       ...(history && historyFields(history)),
       ...(reality && { reality }),
@@ -376,10 +377,13 @@ export class RunReport {
     this.#line(impossibleStepText(this.#world) ?? `Ended ${ended} ${count(seq, 'event')}`);
     const { given } = this.#header;
     for (const line of given ? givenLines(this.#header) : []) this.#line(line);
+    const reality = realityOf(this.#header, this.#world.exposure);
     const label = `  ${faceOf(this.#protocol).words.chosen.padEnd(8)}`;
     if (program) for (const line of checkedLines(this.#world, program.checked, this.#sort)) this.#line(line);
     else if (kept.length === 0)
       this.#line(`${label} nothing${this.#proposed || given ? '' : ': nobody proposed a value'}`);
+    else if (values.length < kept.length && reality?.unimitated)
+      this.#line(`${label} not counted, because of a known difference`);
     else if (values.length < kept.length)
       this.#line(`${label} ${plural(chosenCount, slotWord(this.#protocol))}; --only decisions lists them`);
     else if (values.length < chosenCount)
@@ -403,14 +407,10 @@ export class RunReport {
     for (const text of [...this.#corrections(), ...this.#traceNotes()]) this.#line(`  note     ${text}`);
     const { history, expectations, doubts } = this.#judge.verdict();
     if (history) this.#line(`  history  ${history.text}`);
-    for (const { kind, label, text } of serviceFacts(
-      this.#account.totals.service(ending.at),
-      this.#account.totals.aborts,
-    ))
+    for (const { kind, label, text } of this.#account.serviceFacts(ending.at))
       if (isTimed && (!program || kind !== 'operations'))
         // A healthy run has this figure too, as one request's usual time, so it is not called an outage.
         this.#line(`  service  ${kind === 'outage' ? 'longest time without an answer' : label.toLowerCase()}: ${text}`);
-    const reality = realityOf(this.#header, this.#world.exposure);
     for (const line of reality ? realityLines(reality) : []) this.#line(`  like     ${line}`);
     const usual = isTimed ? ['loss', 'cut', 'dead'] : [];
     const lost = lossCauses

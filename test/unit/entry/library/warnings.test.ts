@@ -36,9 +36,9 @@ it.each<[string, object, string | null]>([
     '"crash n2" never struck',
   ],
   ['a crash whose point comes', { commands: [red, { at: '1 ms', ...crash, point: 'after-save' }] }, null],
-  ['a fault without settings', { commands: [{ at: '1 s', ...slow }] }, 'add "settings: { sync: 300 ms }"'],
+  ['the end of a fault that is off', { commands: [{ at: '1 s', ...slow, settings: { sync: 0 } }] }, 'already off'],
   ['a refused request', { ...log, commands: [{ ...put, node: 'n1' }] }, 'A request to n1 had no effect, at 0'],
-  ['a time in milliseconds', { commands: [{ at: 3000, ...crash }] }, 'write 3000 ms'],
+  ['a time in milliseconds', { config: { retryAfter: 3000 } }, 'write 3000 ms'],
   ['a misspelt value', { expect: ['never redd chosen'] }, 'nobody proposes "redd". Did you mean red?'],
   ['a goal', { challenge: { goal: ['nothing chosen'], moves: ['crash'], par: 2 } }, 'use synod grade'],
 ])('with %s, the library and the command line warn alike', async (_, fields, warning) => {
@@ -119,9 +119,12 @@ it('a stepped cluster warns about the commands that it is given, and takes their
   cluster.advance('1 ms');
   // This one comes after the end, and is no evidence.
   cluster.command({ type: 'propose', node: 'n1', value: 'red' });
-  cluster.command({ type: 'fault', node: 'n1', fault: 'freeze', settings: { duration: 2000 } });
+  const freeze = { type: 'fault', node: 'n1', fault: 'freeze', settings: { duration: 2000 } } as const;
+  expect(() => cluster.command(freeze)).toThrow(/^command at 4 s: settings.duration .* 2000 ms/);
+  expect(() => cluster.command({ ...slow, type: 'fault' })).toThrow('write "settings: { sync: 300 ms }"');
+  cluster.command({ ...slow, type: 'fault', settings: { sync: 0 } });
   expect(cluster.result().warnings).toEqual([
-    expect.stringMatching(/^command at 4 s: settings.duration .* 2000 ms/),
+    expect.stringMatching(/^command at 4 s: fault does nothing/),
     expect.stringContaining('nobody proposes "red"'),
   ]);
 });
@@ -136,14 +139,19 @@ it.each([
 describe('a bare time', () => {
   it.each<[string, object]>([
     ['commands[0].plus', { commands: [{ when: 'chosen', plus: 2000, ...crash }] }],
-    ['commands[0].at', { until: '5 min', commands: [{ at: 120_000, ...crash }] }],
     ['commands[0].at', { until: undefined, commands: [{ at: 4000, ...crash }] }],
     ['until', { until: 30_000 }],
     ['notes[0].at', { notes: [{ at: 2000, text: 'Look' }] }],
     ['client.interval', { client: { interval: 2000 } }],
     ['network.flapping.period', { network: { flapping: { down: 0.5, period: 2000 } } }],
+  ])('in %s that fits as milliseconds is refused', (field, fields) => {
+    expect(() => remarksOn(fields)).toThrow(`${field} was read as`);
+  });
+
+  it.each<[string, object]>([
+    ['commands[0].at', { until: '5 min', commands: [{ at: 120_000, ...crash }] }],
     ['config.load.pause', { ...log, config: { load: { pause: 2000 } } }],
-  ])('in %s that fits as milliseconds gets a warning', (field, fields) => {
+  ])('in %s that may be meant as µs gets a warning', (field, fields) => {
     expect(remarksOn(fields)).toEqual([expect.stringContaining(`${field} was read as`)]);
   });
 

@@ -6,7 +6,9 @@ import { sweepJson, sweepText } from '#features/experiments/cli/sweep/report.ts'
 import { exposedTo } from '#cluster/world/exposure.ts';
 import { leaderOf } from '#cluster/world/leader.ts';
 import { nodeFaults } from '#cluster/network/faults/registry.ts';
-import { columnNamed } from '#features/experiments/compare/columns.ts';
+import { imitationGaps } from '#scenario/judge/imitation.ts';
+import { runScenario } from '../../../../../src/index.ts';
+import { columnNamed, sweepColumns } from '#features/experiments/compare/columns.ts';
 import { ComparedCluster } from '#features/experiments/compare/run/cluster.ts';
 import { summariseRepeats } from '#features/experiments/compare/summary.ts';
 import { mediansSvg } from '#features/experiments/compare/table.ts';
@@ -193,8 +195,58 @@ test.each([
     },
   ],
 ])('whether etcd’s quorum is a known difference is %s for an added server that %s', (differs, _, fields) => {
-  const { differences } = play({ clients: 0, ...fields }, 5.5).measured().reality;
+  const { differences } = play({ clients: 0, config: { joining: 'catch-up' }, ...fields }, 5.5).measured().reality;
   expect(differences.some((text) => text.includes('counts an added member'))).toBe(differs);
+});
+
+// etcd's "Learner" design page: after `member add`, three members have a quorum of three, and one member a quorum of two.
+test.each([
+  [false, 3, [ADD, at(3, 'crash', { node: 4 }), at(3.5, 'crash', { node: 'follower' })]],
+  [false, 1, [ADD, at(3, 'crash', { node: 2 })]],
+  [true, 3, [ADD, at(3, 'crash', { node: 4 })]],
+  [true, 3, [ADD, at(3.5, 'crash', { node: 'follower' })]],
+  [true, 1, [ADD]],
+])('an added member counts at once, so whether etcd commits is %s: %i servers, %j', (commits, nodes, commands) => {
+  const run = play({ nodes, commands }, 4);
+  const before = run.measured().decisions;
+  run.runUntil(6 * S);
+  const { decisions, reality } = run.measured();
+  expect([decisions > before, reality.differences]).toEqual([commits, []]);
+});
+
+describe('a difference that is not imitated', () => {
+  const REFUSED = { commands: [DOWN, ADD] };
+
+  test.each([
+    [REFUSED, 'while a voter is unreachable'],
+    [{ commands: [ADD, at(3.2, 'add')] }, 'within 5 s'],
+    [{ commands: [DOWN, at(2.8, 'restart', { node: 'follower' }), ADD] }, 'within 5 s'],
+    [{ commands: [at(0, 'add'), at(0, 'crash', { node: 4 })] }, 'before a leader had added it'],
+    [{ commands: ERASE, like: 'zookeeper' }, 'erased disk'],
+    [{ native: { 'election-timeout': 300 } }, 'refuses to start'],
+  ])('leaves a comparison without figures: %j', (fields, what) => {
+    const measured = play(fields).measured();
+    expect(imitationGaps(measured.reality)).toMatchObject([{ text: expect.stringContaining(what) }]);
+    expect(sweepColumns.filter((column) => column.value(measured) !== null)).toEqual([]);
+  });
+
+  test('is not one that only rounds a timer', () => {
+    const measured = play({ native: { 'election-timeout': 1050 } }).measured();
+    expect([measured.reality.status, imitationGaps(measured.reality)]).toEqual(['differs', []]);
+    expect(columnNamed('decisions').value(measured)).toBeGreaterThan(0);
+  });
+
+  test('leaves the earlier periods of a run their figures, and the run incomplete', async () => {
+    const scenario = JSON.parse(textOf({ ...REFUSED, seed: 1, until: '4 s' }));
+    const { exitCode, periods, conclusion } = await runScenario(scenario);
+    expect([exitCode, conclusion.text]).toEqual([7, expect.stringContaining('etcd refuses to add a member')]);
+    expect(periods.map(({ from, islands }) => [from / S, islands.length])).toEqual([
+      [0, 1],
+      [2.5, 1],
+      [3, 0],
+    ]);
+    expect((await runScenario(scenario, { requireComplete: false })).exitCode).toBe(0);
+  });
 });
 
 test('live commands count, and an earlier moment keeps its verdict', () => {
