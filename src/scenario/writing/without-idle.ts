@@ -7,7 +7,7 @@ import type { SetUp } from '../warnings/idle-fields.ts';
 
 type Refused = NonNullable<IdleFault['refused']>;
 
-/** Returns the entries without such commands and settings. */
+/** Returns the entries without such commands and settings. A change to a client that never runs says that it is off. */
 export function withoutIdle<Entry extends { readonly command: Command }>(
   start: SetUp,
   entries: readonly Entry[],
@@ -17,6 +17,8 @@ export function withoutIdle<Entry extends { readonly command: Command }>(
     const own = found.filter((one) => one.index === index);
     const { command } = entry;
     if (own.length === 0) return entry;
+    if (command.type === 'client' && Object.keys(command.settings).length > 0)
+      return { ...entry, command: { ...command, settings: { ...command.settings, enabled: start.client.enabled } } };
     if (command.type !== 'network' && command.type !== 'link') return [];
     const settings = withoutFields(command.settings as NetworkSettings, own);
     return Object.keys(settings).length === 0 ? [] : { ...entry, command: { ...command, settings } };

@@ -18,6 +18,15 @@ const runWith = (...commands: (readonly [number, Command])[]): Run => {
   return { header, journal: commands.map(([at, command], seq) => ({ at, seq, command })) };
 };
 
+/** A change to a client that never runs says that it is off, or the scenario would be refused. */
+function exported(given: Command, { client }: RunHeader, journal: readonly { readonly command: Command }[]): Command {
+  const command = commandSchema.parse(given);
+  const runs = client.enabled || journal.some(({ command: one }) => one.type === 'client' && one.settings.enabled);
+  return command.type !== 'client' || runs
+    ? command
+    : { ...command, settings: { ...command.settings, enabled: false } };
+}
+
 describe('a run exported as a scenario', () => {
   test('a run exported as a scenario is readable YAML with units and node names', () => {
     const text = toScenario(
@@ -99,7 +108,7 @@ commands:
         const done = run.journal.filter(({ refused }) => refused === undefined);
         expect(second.run().journal, `seed ${seed}`).toEqual(
           done.map(({ at, seq, command }, scripted) => {
-            return { at, seq, command: commandSchema.parse(command), scripted };
+            return { at, seq, command: exported(command, head, done), scripted };
           }),
         );
         expect(second.digest, `seed ${seed}`).toBe(cluster.digest);
@@ -117,7 +126,7 @@ commands:
       const journal = cluster.run().journal.filter(({ refused }) => refused === undefined);
       const { header: again } = scenarioRun(parseScenario(toScenario(cluster.run(), { title: 'T' }), 'saved.yaml'), 9);
       expect(again.script ?? []).toEqual(
-        journal.map(({ at, command }) => ({ at, command: commandSchema.parse(command) })),
+        journal.map(({ at, command }) => ({ at, command: exported(command, head, journal) })),
       );
     }
   });
