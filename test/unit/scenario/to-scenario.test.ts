@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { commandSchema, type Command } from '#cluster/commands/commands.ts';
-import { createHeader, type Run } from '#cluster/setup/run.ts';
+import { createHeader, type Run, type RunHeader } from '#cluster/setup/run.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { presets } from '#cluster/network/settings.ts';
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
