@@ -35,7 +35,10 @@ it.each(['compare', 'export', 'atlas'])(
     const found: Fields = new Map();
     for (const { code, line, columns } of own) {
       const args = line.match(/"[^"]*"|\S+/g)!.map((word) => word.replaceAll('"', ''));
-      const ended = await synod(args, { cwd: folder });
+      // These runs end before their file's expectations are decided, which no longer passes unasked.
+      const accepts =
+        command === 'compare' && args.includes('--until') ? ['--no-require-complete', '--no-require-commands'] : [];
+      const ended = await synod([...args, ...accepts], { cwd: folder });
       expect(ended.code, `synod ${line}\n${ended.errors}`).toBe(code);
       if (code !== 0) continue;
       for (const [, file] of line.matchAll(/--(?:out|svg) (\S+)/g))

@@ -51,7 +51,8 @@ it.each([
   ['atlas', '--json', 'poster/atlas.json'],
 ])('%s shards merge to the released result', async (command, format, expected) => {
   const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
-  expect([merged.code, asReleased(merged.output)]).toEqual([0, read(expected)]);
+  // The comparison's file has a "never", which the release did not judge.
+  expect([merged.code, asReleased(merged.output)]).toEqual([command === 'compare' ? 7 : 0, read(expected)]);
 });
 
 it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', SLOW, async (command, job) => {
@@ -60,12 +61,17 @@ it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 
   expect(resumed.errors).toContain('Resumed: took 1 result');
   expect(played.errors).toContain('progress was begun with engine 5');
   expect(resultIn(resumed.output)).toEqual(resultIn(read(`${command}-shard-1.json`)));
-  // A comparison's new results have three more fields, which change the checksum.
+  // A comparison's new results have four more fields, which change the checksum.
   const withoutAdded = (text: string) =>
-    command === 'compare' ? text.replace(/"asked":\d+,"campaigns":\w+,|"waiting":\d+,|,"checksum":"\w+"/g, '') : text;
+    command === 'compare'
+      ? text.replace(/"asked":\d+,"campaigns":\w+,|"waiting":\d+,|,"judged":\{.*?\]\}|,"checksum":"\w+"/g, '')
+      : text;
   expect(resultIn(withoutAdded(played.output))).toEqual(resultIn(withoutAdded(read(`${command}-shard-2.json`))));
   writeFileSync(join(cwd, 'new.json'), played.output);
-  expect(await run(`${command} --merge ${command}-shard-1.json new.json`)).toMatchObject({ code: 0, errors: '' });
+  expect(await run(`${command} --merge ${command}-shard-1.json new.json`)).toMatchObject({
+    code: command === 'compare' ? 7 : 0,
+    errors: '',
+  });
 });
 
 it('a finding in a resume folder of engine 5 is saved as a run of engine 5', SLOW, async () => {

@@ -45,7 +45,7 @@ test.each(['src/atlas/stories/unknown.yaml', 'my/stories/blocked.yaml'])(
 
 test.each([
   ['run', 'src/protocols/raft/stories/figure-8.yaml', '--host', 'inline', '--json'],
-  ['compare', 'src/atlas/stories/blocked.yaml', '--seed', '1', '--until', '1', '--csv'],
+  ['compare', 'src/atlas/stories/blocked.yaml', '--seed', '1', '--csv'],
   ['sweep', 'src/sweep/experiments/loss-cost.yaml', '--seeds', '1', '--until', '0.1', '--threads', '1', '--csv'],
   ['grade', 'src/protocols/paxos/challenges/fewest-cuts.yaml', '../engine-4/figure-8.synod', '--csv'],
 ])('synod %s %s prints the same as with the story name', SLOW, async (command, path, ...rest) => {

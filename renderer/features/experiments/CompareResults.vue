@@ -4,11 +4,11 @@ import { computed, ref, useTemplateRef, watch } from 'vue';
 import type { TitledMeasurement } from '#features/experiments/compare/columns.ts';
 import { useBridge } from '#renderer/run/bridge.ts';
 import UiSegments from '#renderer/components/UiSegments.vue';
-import UiTip from '#renderer/components/UiTip.vue';
 import WithheldNote from '#renderer/components/WithheldNote.vue';
 import { onDemand } from '#renderer/lib/on-demand.ts';
 import ComparePeriods from './ComparePeriods.vue';
 import CompareTable from './CompareTable.vue';
+import ConclusionLine from './ConclusionLine.vue';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 import { useAnswer } from './use-answer.ts';
@@ -40,6 +40,14 @@ watch(
 // The repeats cover the whole run.
 watch([view, () => notes.hidesFuture], ([shown, hides]) => hides && shown === 'seeds' && (view.value = 'table'));
 
+const verdict = computed(() => (view.value === 'seeds' ? null : (comparison.status?.verdict ?? null)));
+const isOpen = computed(() => verdict.value?.isOpen === true && verdict.value.conclusion.state !== 'failed');
+/** Without expectations, a pass says nothing that the headline does not. */
+const conclusion = computed(() => {
+  const shown = view.value === 'seeds' ? comparison.repeated?.conclusion : verdict.value?.conclusion;
+  return isOpen.value || (shown?.state === 'passed' && !comparison.info?.hasExpectations) ? undefined : shown;
+});
+
 const hasColumns = computed(() => view.value === 'table' || view.value === 'seeds');
 const rowsWhile = (shown: string) => () => (view.value === shown ? props.rows : null);
 const periods = useAnswer(rowsWhile('periods'), () => bridge.request('compare:periods', undefined));
@@ -61,13 +69,7 @@ const series = computed(() =>
         <button v-if="hasColumns" type="button" class="button ghost" :aria-pressed="isFull" @click="isFull = !isFull">
           All columns and notes
         </button>
-        <UiTip
-          v-if="comparison.info?.hasExpectations"
-          text="To judge the file’s expectations, open a cluster alone, or use synod compare."
-          side="top"
-        >
-          <span class="unjudged small-print" tabindex="0">Expectations are not judged here</span>
-        </UiTip>
+        <span v-if="isOpen" class="open small-print">Expectations are still open</span>
         <p v-if="view === 'seeds' && comparison.isRepeatOutdated" class="outdated">
           The faults have changed since these repeats.
         </p>
@@ -82,6 +84,7 @@ const series = computed(() =>
         :is-full="isFull"
         :repeated="view === 'seeds' ? comparison.repeated : null"
       />
+      <ConclusionLine v-if="conclusion" :conclusion="conclusion" />
     </div>
   </div>
 </template>
@@ -125,7 +128,7 @@ const series = computed(() =>
   margin: 0 0 var(--space-1) auto;
 }
 
-.unjudged {
+.open {
   line-height: var(--control);
 }
 

@@ -25,7 +25,14 @@ import CompareBar from './CompareBar.vue';
 import CompareLines from './CompareLines.vue';
 import CompareResults from './CompareResults.vue';
 import CompareTime from './CompareTime.vue';
-import { firstViolationIn, latestFaultText, hasAbleIsland, headline, canDecideAt } from './headline.ts';
+import {
+  firstViolationIn,
+  firstWrongReplies,
+  latestFaultText,
+  hasAbleIsland,
+  headline,
+  canDecideAt,
+} from './headline.ts';
 import { useComparisonNotes } from './notes.ts';
 import { useComparison } from './store.ts';
 import { otherViews } from './views.ts';
@@ -104,7 +111,9 @@ watch(
   },
   { immediate: true },
 );
-const broken = computed(() => (notes.withholds ? null : firstViolationIn(clusters.value)));
+const broken = computed(() =>
+  notes.withholds ? null : (firstViolationIn(clusters.value) ?? firstWrongReplies(clusters.value, news.value)),
+);
 const now = computed(() => {
   if (notes.withholds) return questionHeadline.rest;
   if (broken.value !== null) return `${broken.value.title}: a rule is broken.`;

@@ -63,6 +63,17 @@ export function firstViolationIn(
   return null;
 }
 
+export function firstWrongReplies(
+  all: readonly { readonly title: string }[],
+  status: ComparisonStatus | null,
+): { readonly title: string; readonly text: string } | null {
+  for (const [index, { title }] of all.entries()) {
+    const why = status?.verdict.wrongReplies[index];
+    if (why) return { title, text: `${capital(why)}. Open the cluster alone to see which reply is wrong.` };
+  }
+  return null;
+}
+
 const together = ['', '', 'in both', 'in all three', 'in all four'];
 
 /**

@@ -20,6 +20,7 @@ export function comparisonText(
   compared: readonly TitledRun[],
   until: number,
   written: { readonly about?: string; readonly notes?: readonly RunNote[] } = {},
+  expect: readonly string[] = [],
 ): string {
   const protocols = compared.map(({ run }) => protocolNamed(run.header.protocol));
   const documents = compared.map(({ run }) =>
@@ -64,6 +65,7 @@ export function comparisonText(
   // Only a cluster with clients knows their regions.
   const regions = texts.find((_, i) => compared[i]!.run.header.clients > 0)?.regions;
   if (Array.isArray(regions)) document.set('regions', document.createNode(regions, { flow: true }));
+  if (expect.length > 0) document.set('expect', document.createNode(expect));
   return document.toString({ lineWidth: 120, flowCollectionPadding: true });
 }
 

@@ -19,8 +19,9 @@ export class ExpectedDamage {
   /** The event at which data was first damaged. */
   #damage: number | null = null;
 
-  constructor(list: readonly Expectation[]) {
+  constructor(list: readonly Expectation[], from?: ExpectedDamage) {
     this.#expected = list.filter(({ subject }) => expectsViolation(subject));
+    if (from !== undefined) [this.#lastReply, this.#damage] = [from.#lastReply, from.#damage];
   }
 
   take(event: RunEvent): void {

@@ -39,19 +39,20 @@ export class RunJudge {
   readonly #list: readonly Expectation[];
   readonly #expectedDamage: ExpectedDamage;
 
-  constructor(header: RunHeader, expected: Expected | null, moment?: (us: number) => string) {
+  /** @param from continues with a copy of this judge of the same run */
+  constructor(header: RunHeader, expected: Expected | null, moment?: (us: number) => string, from?: RunJudge) {
     const list = (this.#list = expected?.list ?? []);
-    this.#expectedDamage = new ExpectedDamage(list);
+    this.#expectedDamage = new ExpectedDamage(list, from && from.#expectedDamage);
     this.expectations = new ExpectationJudge(
       expected ?? { list, until: Infinity, run: header },
       protocolOf(header),
-      undefined,
+      from?.expectations.save(),
       moment,
     );
     this.expectsViolation = list.some(({ subject }) => expectsViolation(subject));
     const isProgram = (this.#isProgram = programOf(header) !== null);
     this.#hasClients = header.clients > 0;
-    this.history = new HistoryJudge(header, isProgram);
+    this.history = from?.history.fork() ?? new HistoryJudge(header, isProgram);
   }
 
   /** Every event of the run must be passed, in order. */
@@ -109,9 +110,4 @@ export class RunJudge {
       gaps.push({ text: `what clients saw was not checked: ${history.why}`, requirement: 'requireComplete' });
     return { failures, gaps };
   }
-}
-
-/** The warning of a command that plays a file without judging it. @param player such as "A sweep" */
-export function ignoresExpect(player: string): string {
-  return `${player} ignores "expect". To judge it, play a single run with synod run or synod compare.`;
 }

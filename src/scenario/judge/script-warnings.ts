@@ -17,10 +17,15 @@ export class ScriptWarnings {
   /** The unanswered requests that commands made. */
   readonly #asked = new Set<number>();
   readonly #refusals: string[] = [];
-  readonly #missed = new MissedCommands();
+  readonly #missed: MissedCommands;
 
-  constructor(header: RunHeader) {
+  /** @param from continues with a copy of this */
+  constructor(header: RunHeader, from?: ScriptWarnings) {
     this.#header = header;
+    this.#missed = new MissedCommands(from && from.#missed.save());
+    if (from === undefined) return;
+    for (const request of from.#asked) this.#asked.add(request);
+    this.#refusals.push(...from.#refusals);
   }
 
   take(event: RunEvent, record: StepHistory): void {

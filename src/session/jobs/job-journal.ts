@@ -46,6 +46,8 @@ export interface PieceRecord {
 
 export class JobJournal {
   reused = 0;
+  /** Returns the piece that an earlier version had in place of this one, whose result is then taken. */
+  asReleased: ((piece: unknown) => unknown) | null = null;
   readonly #file: number;
   readonly #keyOf: (piece: unknown) => string;
   /** By key. Processes that share the journal can each have written a line for one piece. */
@@ -82,6 +84,10 @@ export class JobJournal {
 
   /** Returns null if the piece has no intact line. */
   find(piece: unknown): PieceRecord | null {
+    return this.#find(piece) ?? (this.asReleased && this.#find(this.asReleased(piece)));
+  }
+
+  #find(piece: unknown): PieceRecord | null {
     for (const { start, length } of this.#lines.get(this.#keyOf(piece)) ?? []) {
       const bytes = Buffer.alloc(length);
       readSync(this.#file, bytes, 0, length, start);

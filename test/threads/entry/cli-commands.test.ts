@@ -20,7 +20,7 @@ const CASES: readonly (readonly [line: string, code: number, output: RegExp])[] 
   ['spec paxos --mutant quorum-of-one', EXIT_VIOLATION, /Agreement is broken/],
   ['check tcp-cut.synod', EXIT_OK, /^9 operations of 2 clients.*\nLinearizable/m],
   ['export solution.synod --format csv', EXIT_OK, /^seq,seconds,type,group,nodes,text\n0,0,start/m],
-  ['compare blocked --seed 1 --until 3', EXIT_OK, /^Two-phase commit +\d[^]*^Raft +\d/m],
+  ['compare blocked --seed 1', EXIT_OK, /^Two-phase commit +\d[^]*^Raft +\d/m],
   ['sweep loss-cost --vary loss=5% --protocols raft --seeds 1 --until 3 --threads 1', EXIT_OK, /Raft +5 % +[1-9]/],
   [
     'fuzz --runs 5 --plan basic --mutant quorum-of-one --no-shrink --threads 1',

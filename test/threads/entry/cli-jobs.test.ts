@@ -12,8 +12,8 @@ const run = (line: string) => synod(line.split(' '), { cwd });
 const summary = ({ code, output }) => ({ code, ...jsonLines(output).at(-1), seconds: 0, perSecond: 0, resumed: 0 });
 
 const JOBS = [
-  ['sweep', 'blocked --vary loss=0%,20% --vary servers=3,4 --seeds 3 --until 30'],
-  ['compare', 'blocked --seeds 7 --until 30'],
+  ['sweep', 'blocked --vary loss=0%,20% --vary servers=3,4 --seeds 3'],
+  ['compare', 'blocked --seeds 7'],
   ['fuzz', '--runs 220 --plan basic --mutant disk-lost-at-restart --no-shrink'],
   ['atlas', '--protocols raft --graphs 32,d4 --seeds 1'],
 ];

@@ -10,6 +10,7 @@ import {
   middleWord,
   positionText,
   sampleText,
+  sharesText,
   typicalWord,
   unfinishedText,
   worstWord,
@@ -74,6 +75,9 @@ const RUNS = ['typical', 'worst'] as const;
               {{ text }}
             </button>
           </td>
+        </tr>
+        <tr v-for="text in sharesText(point)" :key="text">
+          <td :colspan="span" class="share">{{ text }}</td>
         </tr>
       </template>
     </tbody>
@@ -140,7 +144,13 @@ button:hover {
   font-size: var(--size-s);
 }
 
-.violated {
+.share {
+  font-size: var(--size-s);
+  white-space: normal;
+}
+
+.violated,
+.broken {
   color: var(--danger);
   font-weight: 600;
 }

@@ -15,6 +15,7 @@ import UiSelect from '#renderer/components/UiSelect.vue';
 import { onDemand } from '#renderer/lib/on-demand.ts';
 import { useRun } from '#renderer/stores/run.ts';
 import { useUi } from '#renderer/stores/ui.ts';
+import ConclusionLine from '../ConclusionLine.vue';
 import JobProgress from '../JobProgress.vue';
 import { useComparison } from '../store.ts';
 import { useJob } from '../use-job.ts';
@@ -109,6 +110,7 @@ async function saveChart(): Promise<void> {
           @resume="control('sweep:resume')"
         />
       </div>
+      <ConclusionLine v-if="state?.conclusion" :conclusion="state.conclusion" />
       <div class="results">
         <figure :class="{ pair: report.beside }">
           <UiEmpty

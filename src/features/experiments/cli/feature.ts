@@ -8,10 +8,12 @@ export const experiments = {
   commands: [
     subcommand(compareCommand, {
       out: { ...RESULTS_FOLDER, suggests: ['csv', 'svg'] },
+      givesVerdict: true,
       run: async (request) => (await import('./compare/compare.ts')).compare(request),
     }),
     subcommand(sweepCommand, {
       out: RESULTS_FOLDER,
+      givesVerdict: true,
       run: async (request) => (await import('./sweep/sweep.ts')).sweep(request),
     }),
     subcommand(atlasCommand, {

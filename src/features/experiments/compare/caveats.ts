@@ -1,6 +1,6 @@
 import { P99_SAMPLES_MIN } from '#cluster/results/summary.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
-import { latencyText } from '#util/format.ts';
+import { capital, latencyText } from '#util/format.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { campaigns, hasCampaigns, type MeasureColumn, type TitledMeasurement } from './columns.ts';
 import type { TitledHeader } from './fairness.ts';
@@ -149,6 +149,11 @@ export function repeatNotes(results: readonly SeedResult[], titles: readonly str
   notes.unshift(...earlierNotes(all.filter(({ asked }) => asked === undefined).length, all.length));
   const violated = seedsWith(({ violations }) => violations > 0);
   if (violated.some(Boolean)) say('A check failed', violated);
+  for (const why of new Set(all.flatMap(({ judged }) => judged?.wrongReplies ?? [])))
+    say(
+      capital(why),
+      seedsWith(({ judged }) => judged?.wrongReplies === why),
+    );
   const unanswered = seedsWith(isUnanswered);
   if (unanswered.some(Boolean))
     say('No write was answered', unanswered, 'These count as the worst in latency and in figures per decision.');

@@ -25,11 +25,6 @@ export interface ClusterOverrides {
   readonly engine?: number;
 }
 
-interface ChosenComparison extends ReadComparison {
-  /** Whether the file has expectations. They do not apply to the clusters that were added. */
-  readonly expects: boolean;
-}
-
 interface ChosenCluster {
   readonly entry: ComparedEntry;
   /** The entry's position in the file; null if it is not there. */
@@ -43,7 +38,7 @@ const CLIENT_SETTINGS = ['load', 'clientTimeout'];
 const TIMEOUTS = ['electionMin', 'syncLimit'];
 
 /** Returns the file's clusters as the overrides change them; null without any. @throws Refusal for a saved comparison. */
-export function chosenClusters(text: string, name: string, overrides: ClusterOverrides): ChosenComparison | null {
+export function chosenClusters(text: string, name: string, overrides: ClusterOverrides): ReadComparison | null {
   const { protocols, like, transport, until } = overrides;
   if (!protocols && !like && !transport) return null;
   if (kindOf(text) === 'comparison')
@@ -84,10 +79,10 @@ export function chosenClusters(text: string, name: string, overrides: ClusterOve
       const scenario =
         isSingle && index !== null
           ? scenarioIn(source, { ...shared, timers: undefined, expect, ...own })
-          : scenarioFor(source, index === null ? shared : { ...shared, expect }, own, index ?? 0);
+          : scenarioFor(source, { ...shared, expect }, own, index ?? 0);
       return { title: titles[i]!, scenario: { ...scenario, remarks: [...scenario.remarks, ...remarks] } };
     });
-    return { ...read, compared, expects: first.expect.length > 0 };
+    return { ...read, compared };
   });
 }
 

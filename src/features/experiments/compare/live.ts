@@ -7,6 +7,7 @@ import type { RunFile } from '#cluster/run-file/run-file.ts';
 import type { NodeInspection, RunPlace, Run } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { NodeId } from '#protocols/kit/protocol.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
 import type { LeaderlessGap, Measured } from './measured.ts';
 import type { IslandCause } from '#cluster/results/cause/cause.ts';
 import type { Period } from '#cluster/results/period.ts';
@@ -20,6 +21,14 @@ export interface ComparedFault extends Pick<JournalEntry, 'at' | 'command'> {
 
 /** What *Undo* can take back. */
 export type ComparisonEdit = Command | NoteEdit;
+
+export interface ComparisonVerdict {
+  readonly conclusion: Conclusion;
+  /** Whether running on can still decide an expectation. */
+  readonly isOpen: boolean;
+  /** For each cluster, how its clients' history breaks its promise; otherwise null. */
+  readonly wrongReplies: readonly (string | null)[];
+}
 
 export interface ComparisonStatus {
   /** Identifies the comparison, so that updates of an earlier one can be discarded. */
@@ -36,6 +45,8 @@ export interface ComparisonStatus {
   readonly playback: Playback;
   /** One measurement per cluster, in cluster order. */
   readonly measured: readonly Measured[];
+  /** The verdict at the displayed time. During playback, it may lag behind a long history. */
+  readonly verdict: ComparisonVerdict;
   /** Each cluster's leaderless periods up to `end`; empty for a protocol without leaders. */
   readonly gaps: readonly (readonly LeaderlessGap[])[];
   /** Each cluster's diagnosis at the displayed time. */

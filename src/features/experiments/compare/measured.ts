@@ -2,6 +2,7 @@ import type { Estimate } from '#cluster/results/latencies.ts';
 import type { Service } from '#cluster/results/summary.ts';
 import type { FaultTarget, RegionHit } from './targets.ts';
 import type { Reality } from '#cluster/checks/reality/verdict.ts';
+import type { Gap } from '#scenario/judge/verdict.ts';
 
 /** A period in which no leader could reach a quorum, µs. `until` is null while it lasts. */
 export interface LeaderlessGap {
@@ -12,6 +13,23 @@ export interface LeaderlessGap {
 /** Circumstances that make a run's numbers look better or worse than its protocol is. caveats.ts explains each. */
 export const BIASES = ['clients-down', 'closed-connections', 'no-load', 'no-clients'] as const;
 export type Bias = (typeof BIASES)[number];
+
+/** `open`: the run ended too soon. A gap: the run gave the expectation nothing to judge. */
+export type ExpectationOutcome = 'met' | 'broken' | 'open' | Gap;
+
+/** The verdict on one of many runs. Each text is a clause, and is absent if there is nothing to tell. */
+export interface Judgement {
+  /** A violation that the file does not expect, of a live check or in the clients' history. */
+  readonly violation?: string;
+  /** How the history breaks its promise, whether or not that is expected. */
+  readonly wrongReplies?: string;
+  /** Why the check of the history gave up. */
+  readonly unchecked?: string;
+  /** The first command that did not run, if the file has expectations. */
+  readonly missed?: string;
+  /** In the order of the file. */
+  readonly expectations?: readonly ExpectationOutcome[];
+}
 
 export interface Measured {
   /** Virtual time up to which the run was measured, µs. */
@@ -54,6 +72,8 @@ export interface Measured {
   readonly biases: readonly Bias[];
   /** Absent without `like`, and in runs of engine 6. */
   readonly reality?: Reality;
+  /** Only for one of many seeds. Absent in shards and resume folders up to 1.4. */
+  readonly judged?: Judgement;
 }
 
 /** Whether the run was asked for a write, and answered none. */

@@ -65,9 +65,9 @@ export class SweepCache {
   }
 
   /** Returns a sweep's cache file. The key omits the number of seeds, because more seeds only append runs. */
-  async #pathOf({ cells, seed, until }: Sweep): Promise<string> {
+  async #pathOf({ cells, seed, until, expected }: Sweep): Promise<string> {
     this.#build ??= hashOf(await readFile(this.#worker));
-    const question = [this.#build, seed, until, cells.map(({ start }) => start.header)];
+    const question = [this.#build, seed, until, cells.map(({ start }) => start.header), expected];
     return join(this.#folder, hashOf(JSON.stringify(question, sortKeys)) + EXTENSION);
   }
 }

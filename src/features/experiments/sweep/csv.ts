@@ -1,4 +1,5 @@
 import { aborts, campaigns, columns, decided, sweepColumns, type MeasureColumn } from '../compare/columns.ts';
+import { isNever } from '../compare/many-runs.ts';
 import { csvOf } from '#util/csv.ts';
 import type { SweepResults } from './results.ts';
 
@@ -12,9 +13,12 @@ export function measuresWith(results: SweepResults, ...shown: readonly (string |
 
 /** Formats one row per point and measure. Times are in µs, and shares from 0 to 1. */
 export function sweepCsv(results: SweepResults, measures = measuresWith(results)): string {
-  const { axes, clusters } = results.sweep;
+  const { axes, clusters, expected } = results.sweep;
   // Old shards do not know all their bounds, and merge to the table that they always gave.
   const hasBounds = results.has(decided);
+  const counted = [
+    ...new Set(expected?.flatMap((one) => one?.list ?? []).flatMap((one) => (isNever(one) ? [] : one.text))),
+  ];
   const head = [
     'title',
     ...axes.map(({ name }) => name),
@@ -30,12 +34,27 @@ export function sweepCsv(results: SweepResults, measures = measuresWith(results)
     'worst_seed',
     'hit_leader',
     ...(hasBounds ? ['unanswered', 'bounds'] : []),
+    ...(expected ? ['broken', ...counted.map((text) => `met: ${text}`)] : []),
   ];
   const rows = measures.flatMap((column) =>
     results
       .report(column)
       .points.map(
-        ({ cluster, at, runs, missing, open, violated, skipped, named, hitLeader, unanswered, statistics }) => [
+        ({
+          cluster,
+          at,
+          runs,
+          missing,
+          open,
+          violated,
+          skipped,
+          named,
+          hitLeader,
+          unanswered,
+          statistics,
+          broken,
+          expectations,
+        }) => [
           clusters[cluster]!,
           ...axes.map(({ values }, i) => values[at[i]!]!.number ?? values[at[i]!]!.label),
           column.id,
@@ -47,6 +66,9 @@ export function sweepCsv(results: SweepResults, measures = measuresWith(results)
           statistics?.worst.seed ?? '',
           named.runs === 0 ? '' : hitLeader.runs,
           ...(hasBounds ? [unanswered.runs, statistics?.bounds.join(' ') ?? ''] : []),
+          ...(expected
+            ? [broken.runs, ...counted.map((text) => expectations.find((one) => one.text === text)?.met ?? '')]
+            : []),
         ],
       ),
   );

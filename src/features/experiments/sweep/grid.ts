@@ -11,9 +11,10 @@ import { sameJson } from '#util/json.ts';
 import { FieldError } from '#util/field-error.ts';
 import { Refusal } from '#util/refusal.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
+import { repeatStart } from '../compare/repeat-start.ts';
 import { AXES_MAX, POINTS_MAX, RUNS_MAX, VALUES_MAX } from './limits.ts';
 import { PROPOSERS, SERVERS, variablesOf, type Variable } from './settings.ts';
-import type { Axis, SweepOutline, SweepStart, Sweep } from './sweep.ts';
+import type { Axis, SweepOutline, SweptCluster, Sweep } from './sweep.ts';
 import { countText, positionText, singleLine } from './text.ts';
 import { mixedUnits, type VariedValue } from './values.ts';
 import { ENGINE_PRESETS, ENGINE_VERSION } from '#protocols/kit/engine.ts';
@@ -50,7 +51,7 @@ export function gridOf(
     seed,
     seeds,
     until,
-  }: Pick<SweepOutline, 'title' | 'seed' | 'seeds' | 'until'> & { readonly starts: readonly SweepStart[] },
+  }: Pick<SweepOutline, 'title' | 'seed' | 'seeds' | 'until'> & { readonly starts: readonly SweptCluster[] },
   vary: SweepSpec['vary'],
   engine = ENGINE_VERSION,
 ): Sweep {
@@ -101,6 +102,9 @@ export function gridOf(
     ...sweep,
     warnings: [...warnings, ...ofPoints.map(({ warning }) => warning)],
     ofPoints,
+    ...(starts.some(({ expected }) => expected) && {
+      expected: starts.map((one) => repeatStart(one).expected ?? null),
+    }),
     ...(misread.length > 0 && { misread }),
   };
 }

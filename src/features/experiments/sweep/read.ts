@@ -5,7 +5,6 @@ import { reseeded, comparisonStartOf, startOfSaved, type ComparisonStart } from 
 import { lineOf, readScenarioSource, refuseIdle, ScenarioError, type ReadScenario } from '#scenario/parse.ts';
 import type { ChartKind, SweepSpec } from '#scenario/sweep.ts';
 import { clustersIn, type ReadComparison } from '#scenario/comparisons/comparison.ts';
-import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { Refusal } from '#util/refusal.ts';
 import { matchName } from '#util/spelling.ts';
 import { gridOf, SweepError } from './grid.ts';
@@ -41,7 +40,6 @@ export function experimentIn(text: string, name: string, seed: number | null): C
 export function sweepIn(text: string, name: string, given: Overrides = {}): FileSweep {
   const chosen = chosenClusters(text, name, given);
   const start = startIn(text, name, chosen, given);
-  const expects = chosen?.expects ?? start.starts.some(({ expected }) => expected);
   const { sweep: spec } = start;
   const refuse = (path: readonly string[], message: string): never => {
     const line = readScenarioSource(text, name, ({ document, lines }) => lineOf(document, path, null, lines));
@@ -66,11 +64,7 @@ export function sweepIn(text: string, name: string, given: Overrides = {}): File
     refuseIdleAxes(sweep.axes, faults);
     return {
       ...sweep,
-      warnings: [
-        ...remarksBeside(start, variedFaults(sweep)),
-        ...sweep.warnings,
-        ...(expects ? [ignoresExpect('A sweep')] : []),
-      ],
+      warnings: [...remarksBeside(start, variedFaults(sweep)), ...sweep.warnings],
       measure,
       ...(beside && { beside }),
       chart: spec?.chart ?? null,

@@ -1,7 +1,9 @@
 /** The measures of every run of a sweep, at about 200 bytes a run, and their statistics. */
 import { biasNotes, earlierNotes, lackNotes, regionNotes } from '../compare/caveats.ts';
 import { aborts, campaigns, columns, decided, needlessElections, type MeasureColumn } from '../compare/columns.ts';
-import { BIASES, isUnanswered, type Measured } from '../compare/measured.ts';
+import { BIASES, isUnanswered, type Judgement, type Measured } from '../compare/measured.ts';
+import { AGAIN, judgeManyRuns, sharesOf, type JudgedRun, type ManyRunsVerdict } from '../compare/many-runs.ts';
+import { repeatStart, type RepeatStart } from '../compare/repeat-start.ts';
 import { seedAt, type RecordPiece, type RepeatPiece } from '../compare/run/repeat.ts';
 import type { SeedResult } from '../compare/spread.ts';
 import { meanOf, quartilesOf, ranked, type RunValue } from '../compare/ranking.ts';
@@ -19,10 +21,10 @@ import { pointRealityNotes } from './point-warnings.ts';
  * One run's results: a value per column, a bitmask of lower bounds, the violation count, the counts of commands that
  * were skipped, hit the leader or hit only other servers, and a bitmask of biases. Then follow the needless elections, a
  * bitmask of the regions that faults aimed at the leader hit, the verdict of `like`, the aborts, the ballots per
- * decision, whether the run decided and whether it was left unanswered, and `Measured.least` if the run has it.
+ * decision, whether the run decided and whether it was left unanswered, `Measured.least`, and `Measured.judged`.
  * The rows of old shards end earlier.
  */
-export type SweepRow = readonly (number | null | Reality)[];
+export type SweepRow = readonly (number | null | Reality | Judgement)[];
 
 const OPEN = columns.length;
 const VIOLATIONS = OPEN + 1;
@@ -38,7 +40,8 @@ const CAMPAIGNS = OPEN + 10;
 const DECIDED = OPEN + 11;
 const UNANSWERED = OPEN + 12;
 const LEAST = { median: OPEN + 13, p99: OPEN + 14 };
-const WIDTH = OPEN + 15;
+const JUDGED = OPEN + 15;
+const WIDTH = OPEN + 16;
 const LATER_FIELDS = new Map([
   [needlessElections, NEEDLESS],
   [aborts, ABORTS],
@@ -47,6 +50,8 @@ const LATER_FIELDS = new Map([
 ]);
 const UNFINISHED = columns.findIndex(({ id }) => id === 'unfinished');
 const STEPS_MAX = 100;
+/** In a shard up to 1.4, this warning is the only trace of the file's expectations. */
+const EXPECT_IGNORED = 'A sweep ignores "expect"';
 
 const fieldOf = (column: MeasureColumn): number => LATER_FIELDS.get(column) ?? columns.indexOf(column);
 
@@ -68,26 +73,35 @@ function rowOf(measured: Measured, regions: readonly Region[] = []): SweepRow {
     measured.reality ?? null,
     ...later,
     Number(isUnanswered(measured)),
-    ...(measured.least ? [measured.least.median, measured.least.p99] : []),
+    measured.least?.median ?? null,
+    measured.least?.p99 ?? null,
+    measured.judged ?? null,
   ];
 }
 
 export const runCount = ({ cells, seeds }: Sweep): number => cells.length * seeds;
 
 /** Runs are numbered seed by seed, so that all points of a chart fill in together. */
-export function sweepPlan({ cells, seed, until }: Sweep, range: IndexRange) {
+export function sweepPlan(sweep: Sweep, range: IndexRange) {
+  const { cells, seed, until } = sweep;
+  const starts = cells.map((_, point) => startAt(sweep, point));
   return new ListPlan<RepeatPiece, SeedResult>(range, (run) => ({
     type: 'repeat',
-    starts: [{ header: cells[run % cells.length]!.start.header }],
+    starts: [starts[run % cells.length]!],
     seed: seedAt(seed, Math.floor(run / cells.length)),
     until,
   }));
 }
 
-export function recordPiece({ cells, until }: Sweep, point: number, seed: number): RecordPiece {
-  const { title, header } = cells[point]!.start;
+function startAt({ cells, expected }: Sweep, point: number): RepeatStart {
+  const { cluster, start } = cells[point]!;
+  return repeatStart({ header: start.header, expected: expected?.[cluster] });
+}
+
+export function recordPiece(sweep: Sweep, point: number, seed: number): RecordPiece {
+  const { title } = sweep.cells[point]!.start;
   // A run file allows a title of 120 characters.
-  return { type: 'record', title: title.slice(0, 120), header, seed, until };
+  return { type: 'record', title: title.slice(0, 120), ...startAt(sweep, point), seed, until: sweep.until };
 }
 
 export class SweepResults {
@@ -95,7 +109,7 @@ export class SweepResults {
   runs = 0;
   /** NaN stands for no value, and fills the rows of runs that are not done. */
   readonly #rows: Float64Array;
-  /** The distinct verdicts, as JSON. A row holds the number of its own. */
+  /** The distinct verdicts of `like` and judgements, as JSON. A row holds the number of its own. */
   #verdicts = new Map<string, number>();
   readonly #setupNotes: readonly string[];
   /** What the model leaves out, in one line. */
@@ -118,16 +132,49 @@ export class SweepResults {
     this.runs++;
   }
 
-  #numberOf(reality: Reality): number {
-    const key = JSON.stringify(reality);
+  #numberOf(verdict: Reality | Judgement): number {
+    const key = JSON.stringify(verdict);
     if (!this.#verdicts.has(key)) this.#verdicts.set(key, this.#verdicts.size);
     return this.#verdicts.get(key)!;
+  }
+
+  #parsed<Verdict>(): Verdict[] {
+    return [...this.#verdicts.keys()].map((text) => JSON.parse(text) as Verdict);
+  }
+
+  /** Returns a point's finished runs. @param judgements the result of `#parsed` */
+  #runsAt(point: number, judgements: readonly Judgement[]): JudgedRun[] {
+    const { cells, seed, seeds } = this.sweep;
+    const runs: JudgedRun[] = [];
+    for (let nth = 0, at = point * WIDTH; nth < seeds; nth++, at += cells.length * WIDTH) {
+      if (Number.isNaN(this.#rows[at + OPEN])) continue;
+      const [violations, judged] = [this.#rows[at + VIOLATIONS]!, judgements[this.#rows[at + JUDGED]!]];
+      runs.push({ seed: seedAt(seed, nth), point: cells[point]!.start.title, violations, judged });
+    }
+    return runs;
+  }
+
+  /** Judges the finished runs. An expectation needs evidence at some point of each cluster, and not at all of them. */
+  verdict(): ManyRunsVerdict {
+    const { cells, clusters, expected, warnings } = this.sweep;
+    const judgements = this.#parsed<Judgement>();
+    const verdict = judgeManyRuns(
+      clusters.map((title, i) => ({
+        title,
+        expected: expected?.[i],
+        runs: cells.flatMap(({ cluster }, point) => (cluster === i ? this.#runsAt(point, judgements) : [])),
+      })),
+      this.runs === runCount(this.sweep),
+    );
+    if (!warnings.some((text) => text.startsWith(EXPECT_IGNORED))) return verdict;
+    const text = `an earlier Synod played this sweep, and did not judge its expectations. ${AGAIN}`;
+    return { ...verdict, gaps: [...verdict.gaps, { text, requirement: 'requireComplete' }] };
   }
 
   /** Returns each point's verdict on its finished runs; undefined without `like`. */
   #realities(): (Reality | undefined)[] {
     const { cells } = this.sweep;
-    const verdicts = [...this.#verdicts.keys()].map((text) => JSON.parse(text) as Reality);
+    const verdicts = this.#parsed<Reality>();
     return cells.map(({ start: { header } }, index) => {
       const earlier = realityOf(header);
       if (earlier === undefined) return undefined;
@@ -193,7 +240,7 @@ export class SweepResults {
     return [
       ...earlierNotes(earlier, this.runs),
       ...pointRealityNotes(this.sweep, realities),
-      ...warnings.filter((text) => !repeated.includes(text)),
+      ...warnings.filter((text) => !repeated.includes(text) && !text.startsWith(EXPECT_IGNORED)),
       ...biasNotes(clusters, biases),
       ...regionNotes(clusters, hits),
       ...this.#setupNotes,
@@ -202,6 +249,7 @@ export class SweepResults {
 
   report(column: MeasureColumn, beside?: MeasureColumn): SweepReport {
     const { title, clusters, axes, seed, seeds, until, cells } = this.sweep;
+    const judgements = this.#parsed<Judgement>();
     const lacking = lackNotes(
       cells.map(({ start }) => start),
       [...new Set([column, beside ?? column])],
@@ -219,12 +267,15 @@ export class SweepResults {
       warnings: [...lacking, ...this.warnings],
       measure: column.id,
       runs: this.runs,
-      points: this.#realities().map((reality, i) => ({ ...this.#point(i, column), ...(reality && { reality }) })),
+      points: this.#realities().map((reality, i) => ({
+        ...this.#point(i, column, judgements),
+        ...(reality && { reality }),
+      })),
     };
   }
 
-  #point(index: number, column: MeasureColumn): SweepPoint {
-    const { cells, seed: first, seeds } = this.sweep;
+  #point(index: number, column: MeasureColumn, judgements: readonly Judgement[]): SweepPoint {
+    const { cells, seed: first, seeds, expected } = this.sweep;
     const field = fieldOf(column);
     const get = (nth: number, at: number): number => this.#rows[(nth * cells.length + index) * WIDTH + at]!;
     const isOpen = (nth: number): boolean => ((get(nth, OPEN) >> field) & 1) === 1;
@@ -251,6 +302,10 @@ export class SweepResults {
     );
     const isRankedLast = (nth: number): boolean => statistics !== null && hasFailed(nth);
     const { cluster, at } = cells[index]!;
+    const judgedAt = (nth: number): Judgement | undefined => judgements[get(nth, JUDGED)];
+    const expectations = expected
+      ? sharesOf({ expected: expected[cluster], runs: this.#runsAt(index, judgements) })
+      : [];
     return {
       cluster,
       at,
@@ -259,7 +314,11 @@ export class SweepResults {
       missing: tally((nth) => isMissing(nth) && !isRankedLast(nth)),
       open: tally((nth) => isOpen(nth) || isRankedLast(nth)),
       unanswered: tally(hasFailed),
-      violated: tally((nth) => get(nth, VIOLATIONS) > 0),
+      violated: tally((nth) => get(nth, VIOLATIONS) > 0 || judgedAt(nth)?.wrongReplies !== undefined),
+      broken: tally((nth) =>
+        expectations.some(({ isJudged }, i) => isJudged && judgedAt(nth)?.expectations?.[i] === 'broken'),
+      ),
+      expectations,
       aborted: tally((nth) => get(nth, ABORTS) > 0),
       skipped: tally((nth) => get(nth, SKIPPED) > 0),
       named: tally((nth) => get(nth, HITS) + get(nth, MISSES) > 0),

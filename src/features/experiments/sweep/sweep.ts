@@ -2,10 +2,17 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import type { Figure } from '../compare/columns.ts';
 import type { Quartiles } from '../compare/ranking.ts';
 import type { Reality } from '#cluster/checks/reality/verdict.ts';
+import type { ExpectationShare } from '../compare/many-runs.ts';
+import type { RepeatExpected } from '../compare/repeat-start.ts';
 
 export interface SweepStart {
   readonly title: string;
   readonly header: RunHeader;
+}
+
+/** A cluster, before any setting is varied. */
+export interface SweptCluster extends SweepStart {
+  readonly expected?: RepeatExpected | null;
 }
 
 export interface Axis {
@@ -42,6 +49,8 @@ export interface Sweep extends SweepOutline {
   /** Those of `warnings` that the runs may report again, as a difference from the real system. */
   readonly ofPoints?: readonly PointWarning[];
   readonly cells: readonly (GridPosition & { readonly start: SweepStart })[];
+  /** Each cluster's expectations. Absent if none has any, and in shards up to 1.4. */
+  readonly expected?: readonly (RepeatExpected | null)[];
   /** The warnings about how values were read, which should be seen before anything runs. */
   readonly misread?: readonly string[];
 }
@@ -73,7 +82,11 @@ export interface SweepPoint extends GridPosition {
   readonly open: RunTally;
   /** Runs that were asked and never answered, if that makes them the worst in this measure. */
   readonly unanswered: RunTally;
+  /** Runs that violated a live check, or whose clients' history breaks its promise. */
   readonly violated: RunTally;
+  /** Runs that broke a `never`. */
+  readonly broken: RunTally;
+  readonly expectations: readonly ExpectationShare[];
   /** Runs in which a command of the scenario could not be carried out. */
   readonly skipped: RunTally;
   /**

@@ -57,6 +57,7 @@ export function scopeText({ seeds, seed, until, runs, points }: SweepReport): st
 
 const CAVEATS = [
   { kind: 'violated', short: 'violated a check', long: 'violated a check' },
+  { kind: 'broken', short: 'broke a "never"', long: 'broke a "never"' },
   { kind: 'unanswered', short: 'answered no write', long: 'answered no write, and count as worse than all that did' },
   { kind: 'missing', short: 'without a value', long: 'had no value for this measure; medians cover the others' },
   { kind: 'open', short: 'ended too soon', long: 'ended too soon, which gives only a lower bound (“over”)' },
@@ -82,6 +83,13 @@ export function caveatsOf(point: SweepPoint) {
     ...caveats,
     { kind: 'named', seed: hitLeader.seed ?? named.seed, text: `${hitLeader.runs} of ${runs} hit the leader` },
   ];
+}
+
+/** Gives the share of each expectation that is only counted. */
+export function sharesText({ expectations, runs }: SweepPoint): string[] {
+  return expectations.flatMap(({ text, isJudged, met }) =>
+    isJudged || runs === 0 ? [] : `${met} of ${runs} met "${text}"`,
+  );
 }
 
 /** Says whether the report's figure was measured at a point; nothing without `like`. */

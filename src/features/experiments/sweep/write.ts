@@ -2,7 +2,8 @@ import { parseDocument } from 'yaml';
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { comparisonText } from '#scenario/comparisons/comparison-text.ts';
 import type { SweepSpec } from '#scenario/sweep.ts';
-import type { SweepStart } from './sweep.ts';
+import { sharedExpectations } from '../compare/run/start.ts';
+import type { SweptCluster } from './sweep.ts';
 
 /**
  * Writes a scenario that repeats a sweep.
@@ -10,7 +11,11 @@ import type { SweepStart } from './sweep.ts';
  * @throws CommandError if a command waits for a condition, since a run does not keep the condition's text.
  */
 export function sweepScenario(
-  { title, about, starts }: { readonly title: string; readonly about: string; readonly starts: readonly SweepStart[] },
+  {
+    title,
+    about,
+    starts,
+  }: { readonly title: string; readonly about: string; readonly starts: readonly SweptCluster[] },
   spec: SweepSpec,
   until: number,
 ): string {
@@ -21,7 +26,9 @@ export function sweepScenario(
     });
     return { title: own, run: { header, journal: journal.sort((a, b) => a.at - b.at) } };
   });
-  const document = parseDocument(comparisonText(title, compared, until, { about, notes: [] }));
+  const document = parseDocument(
+    comparisonText(title, compared, until, { about, notes: [] }, sharedExpectations(starts, until)),
+  );
   document.set('sweep', document.createNode(spec, { aliasDuplicateObjects: false }));
   return document.toString({ lineWidth: 120 });
 }

@@ -4,6 +4,7 @@ import type { JobState } from './contract.ts';
 import { ListPlan, type Finished } from '#util/list-plan.ts';
 import type { RunList } from '#session/jobs/run-list.ts';
 import type { ClusterService } from '#session/run/cluster-service.ts';
+import { expectedOfSession } from '#scenario/run-file.ts';
 import { Halt } from '#session/run/halt.ts';
 import { judgeReplay } from '#session/run/runs.ts';
 
@@ -65,12 +66,12 @@ export class BackgroundJob {
       );
       signal.throwIfAborted();
     });
-    const { title, run, end, digest, marks, notes = [] } = runs[0]!;
+    const { title, run, end, digest, marks, expect, notes = [] } = runs[0]!;
     return service.open(`Opening ${title}`, {
       title,
       run,
       end,
-      expected: null,
+      expected: expectedOfSession(expect ?? undefined, run.header, title),
       branches: null,
       edited: false,
       extras: { notes },

@@ -9,6 +9,7 @@ import type { World } from '#cluster/world/world.ts';
 import type { ComparisonEdit, ClusterFrame, ComparisonStatus, ComparedCommandResult } from '../compare/live.ts';
 import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/comparisons/compared.ts';
 import { deploymentShape } from '#cluster/setup/deployment.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
 import type { RepeatSummary } from '../compare/summary.ts';
 import { advanceSchema, clusterSchema, playbackSchema } from '#session/contract/schemas.ts';
 
@@ -18,7 +19,6 @@ export interface ComparisonInfo {
   readonly comparison: number;
   /** The comparison's file has a sweep, which is shown first. */
   readonly isExperiment: boolean;
-  /** Expectations are judged only in a cluster that is opened alone. */
   readonly hasExpectations: boolean;
   readonly document: ComparisonDocument;
   /** `title` and `about` come from the file, and are empty without one. */
@@ -48,6 +48,7 @@ export interface RepeatedComparison extends RepeatSummary {
   /** The first seed. `until`: the virtual time at which each run ended, µs. */
   readonly first: number;
   readonly until: number;
+  readonly conclusion: Conclusion;
 }
 
 const cluster = clusterSchema;

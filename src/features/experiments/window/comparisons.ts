@@ -18,7 +18,7 @@ import { comparisonStories } from '#scenario/comparisons/comparison-stories.ts';
 import type { LiveData } from './serve-comparison.ts';
 import type { ComparedCommandResult, ComparisonEdit, FrameNumber } from '../compare/live.ts';
 import type { ComparedStart } from '../compare/run/cluster.ts';
-import { headerWithScript, comparisonStartOf, type ComparisonStart } from '../compare/run/start.ts';
+import { headerWithScript, sharedExpectations, comparisonStartOf, type ComparisonStart } from '../compare/run/start.ts';
 import { repeatPlan } from '../compare/run/repeat.ts';
 import type { SeedResult } from '../compare/spread.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
@@ -42,6 +42,8 @@ import { deploymentFor } from '#cluster/setup/deployment.ts';
 import { assertSupported } from '#session/run/recording.ts';
 import { applyPresets } from '#cluster/setup/presets.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
+import { clustersOf, judgeManyRuns } from '../compare/many-runs.ts';
+import { decide } from '#scenario/judge/verdict.ts';
 import { summariseRepeats } from '../compare/summary.ts';
 import type { JournalStore } from '#session/files/journal-store.ts';
 import { isThreadFailure, threadFailure } from '#util/system/computer-failures.ts';
@@ -331,11 +333,7 @@ export class Comparisons {
     const runs = await thread.ask('runs', null);
     const until = runs[0]!.end.at;
     if (until === 0) throw new CommandError('there is nothing to repeat yet');
-    const plain = starts.map(({ title }, i): ComparedStart => ({
-      title,
-      header: headerWithScript(runs[i]!),
-      expected: null,
-    }));
+    const plain = starts.map((start, i): ComparedStart => ({ ...start, header: headerWithScript(runs[i]!) }));
     const first = plain[0]!.header.seed;
     const plan = repeatPlan(plain, until, first, { from: 0, to: REPEAT_SEEDS });
     return this.#parts.service.tasks.run(`Repeating with ${REPEAT_SEEDS} seeds`, async ({ progress, signal }) => {
@@ -343,14 +341,24 @@ export class Comparisons {
       const halt = new Halt('the repeat with other seeds', this.#parts.service);
       await this.#parts.runList(plan, ({ result }) => progress(results.push(result) / REPEAT_SEEDS), signal, halt);
       signal.throwIfAborted();
-      return { seeds: REPEAT_SEEDS, first, until, ...summariseRepeats(plain, results) };
+      const summary = summariseRepeats(plain, results);
+      const verdict = judgeManyRuns(clustersOf(plain, results));
+      const conclusion = decide(verdict, {}, verdict.passed, null);
+      return {
+        seeds: REPEAT_SEEDS,
+        first,
+        until,
+        ...summary,
+        notes: [...verdict.shares, ...summary.notes],
+        conclusion,
+      };
     });
   }
 
   async #sweepBase(): Promise<SweepBase> {
     const { begin, thread } = this.document;
     const runs = await thread.ask('runs', null);
-    const starts = begin.starts.map(({ title }, i) => ({ title, header: headerWithScript(runs[i]!) }));
+    const starts = begin.starts.map((start, i) => ({ ...start, header: headerWithScript(runs[i]!) }));
     const title = begin.title || 'Sweep';
     const until = defaultRunLength(begin, starts, runs[0]!.end.at);
     return { title, about: begin.about, starts, until, spec: begin.sweep ?? null };
@@ -360,7 +368,14 @@ export class Comparisons {
     const { begin, starts, thread, notes } = this.document;
     const runs = await thread.ask('runs', null);
     const compared = starts.map(({ title }, i) => ({ title, run: runs[i]!.run }));
-    return comparisonText(begin.title || 'Comparison', compared, runs[0]!.end.at, { about: begin.about, notes });
+    const until = runs[0]!.end.at;
+    return comparisonText(
+      begin.title || 'Comparison',
+      compared,
+      until,
+      { about: begin.about, notes },
+      sharedExpectations(starts, until),
+    );
   }
 
   /** @throws TaskCancelledError if the autosave is failing and the user keeps the comparison open. */

@@ -4,6 +4,7 @@ import type { AtlasCell } from '../atlas/atlas.ts';
 import type { SessionInfo } from '#cluster/events/frames.ts';
 import { seedSchema } from '#cluster/setup/run.ts';
 import { sweepSchema, type SweepSpec } from '#scenario/sweep.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
 import type { SweepReport } from '../sweep/sweep.ts';
 
 export const ATLAS_SEED = 1;
@@ -58,7 +59,11 @@ export interface ExperimentResults {
   'sweep:setup': SweepSetup;
   /** The form's validation error; null if the sweep started. */
   'sweep:start': string | null;
-  'sweep:state': JobState & { readonly report: SweepReport | null };
+  'sweep:state': JobState & {
+    readonly report: SweepReport | null;
+    /** Null before the first sweep, and while one runs. */
+    readonly conclusion: Conclusion | null;
+  };
   'sweep:show': null;
   'sweep:cancel': null;
   'sweep:resume': null;

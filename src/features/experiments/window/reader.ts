@@ -1,9 +1,7 @@
 import { CommandError } from '#cluster/commands/command-error.ts';
 import { isComparisonText, parseComparison } from '#scenario/comparisons/comparison.ts';
-import { ignoresExpect } from '#scenario/judge/run-judge.ts';
 import { isComparisonId } from '#session/files/comparison-journal.ts';
 import type { DocumentReader, DocumentOpener } from '#session/files/document-readers.ts';
-import { allStoryNames } from '#session/launch/stories.ts';
 import type { SourceFile } from '#session/run/run-start.ts';
 import { parseComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { comparisonStartOf, startOfSaved, type ComparisonStart } from '../compare/run/start.ts';
@@ -14,12 +12,7 @@ import { drawSeed } from '#session/run/runs.ts';
 /** Reads comparisons and sweeps. */
 export const comparisonReader: DocumentReader<ComparisonStart> = {
   fromText(source, kind, file) {
-    const read = kind === 'comparison' ? { ...savedStart(source), file } : writtenStart(source);
-    if (read === null) return null;
-    // For a built-in story, whose expectations are not the user's, the note above the table is enough.
-    const expects = !allStoryNames.includes(source.name) && read.starts.some(({ expected }) => expected);
-    const remarks = [...read.remarks, ...(expects ? [ignoresExpect('A comparison in the window')] : [])];
-    return { ...read, remarks };
+    return kind === 'comparison' ? { ...savedStart(source), file } : writtenStart(source);
   },
 };
 

@@ -8,8 +8,10 @@ import { gridOf, SweepError } from '../sweep/grid.ts';
 import { SEEDS_DEFAULT, UNTIL_DEFAULT } from '../sweep/limits.ts';
 import { recordPiece, runCount, sweepPlan, type SweepResults } from '../sweep/results.ts';
 import { variablesOf } from '../sweep/settings.ts';
-import type { SweepStart, Sweep } from '../sweep/sweep.ts';
+import type { SweptCluster, Sweep } from '../sweep/sweep.ts';
 import { sweepScenario } from '../sweep/write.ts';
+import { unplayed } from '../compare/many-runs.ts';
+import { decide, type Conclusion } from '#scenario/judge/verdict.ts';
 import { sameJson } from '#util/json.ts';
 import type { BackgroundJob } from './background-job.ts';
 import type { Files } from '#session/files/files.ts';
@@ -24,7 +26,7 @@ export interface SweepStore {
 
 export interface SweepBase {
   readonly title: string;
-  readonly starts: readonly SweepStart[];
+  readonly starts: readonly SweptCluster[];
   readonly until: number;
   readonly spec: SweepSpec | null;
   readonly about: string;
@@ -42,7 +44,7 @@ const OUTDATED = 'The commands of the comparison have changed since this sweep. 
  */
 export function defaultRunLength(
   { until, sweep, saved }: OpenComparisonOptions,
-  starts: readonly SweepStart[],
+  starts: readonly SweptCluster[],
   now: number,
 ): number {
   const last = Math.max(
@@ -133,8 +135,17 @@ export class Sweeps {
     const report = this.#current && this.#current.results.report(column, second);
     return {
       ...this.#job.state,
+      conclusion: this.#conclusion(),
       report: report && this.#isOutdated ? { ...report, warnings: [OUTDATED, ...report.warnings] } : report,
     };
+  }
+
+  #conclusion(): Conclusion | null {
+    if (this.#current === null || this.#job.state.running) return null;
+    const { results } = this.#current;
+    const { failures, gaps, passed } = results.verdict();
+    const left = unplayed(results.runs, runCount(results.sweep), 'runs');
+    return decide({ failures, gaps: [...left, ...gaps] }, {}, passed, null);
   }
 
   open({ point, seed }: ExperimentOutput<'sweep:open'>): Promise<ExperimentResults['sweep:open']> {

@@ -18,11 +18,13 @@ interface BatchOptions {
   readonly resume?: Resume;
   /** Returns the part of a piece that identifies it in the journal; by default all of it. */
   readonly identify?: (piece: unknown) => unknown;
+  /** Returns the piece as the version of an older resume folder had it. */
+  readonly asReleased?: (piece: unknown) => unknown;
 }
 
 export async function runBatch<Piece, News, Result, Outcome>(
   plan: JobPlan<Piece, News, Result, Outcome>,
-  { type, threads, shard = null, resume, identify }: BatchOptions,
+  { type, threads, shard = null, resume, identify, asReleased }: BatchOptions,
   signal: AbortSignal,
   onNews: (news: News) => void,
 ): Promise<{ readonly outcome: Outcome; readonly resumed: boolean }> {
@@ -32,6 +34,7 @@ export async function runBatch<Piece, News, Result, Outcome>(
     path = journalPath(resume.folder, type, shard);
     const build = resume.build ?? hashOf(await readFile(worker));
     journal = await JobJournal.open(path, { engine: resume.engine, build }, identify);
+    if (resume.build !== null) journal.asReleased = asReleased ?? null;
   }
   try {
     const outcome = await runJob(plan, { worker, threads, onNews, signal, journal });

@@ -6,6 +6,9 @@ import { UsageError } from '../options/values.ts';
 import type { Shard } from './options.ts';
 import type { ShardFormat } from './shards.ts';
 
+/** The last engine whose release ignored a sweep's expectations. */
+const ENGINE_UNJUDGED = 11;
+
 const PROGRAM = /^Synod \S+ with engine (\d+)$/;
 
 const fileSchema = z.object({
@@ -45,8 +48,11 @@ export function runsShardFormat<Job, Result>(command: string): ShardFormat<RunsS
         throw new UsageError(`${name} was changed or damaged. Run that shard again`);
       // Warnings can name the scenario's file, and do not affect results.
       const { seed, seeds, warnings: _, ...settings } = data.job;
+      const engine = Number(PROGRAM.exec(data.program)![1]);
+      // A sweep that an earlier version began has expectations only in the shards that were played since.
+      if (engine <= ENGINE_UNJUDGED) delete settings.expected;
       return {
-        engine: Number(PROGRAM.exec(data.program)![1]),
+        engine,
         job: { seed, 'number of seeds': seeds, 'settings or another scenario': settings },
         shard: data.shard,
         complete: data.complete,

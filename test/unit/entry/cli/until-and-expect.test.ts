@@ -2,10 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { repeatWarnings } from '#features/experiments/cli/compare/report.ts';
-import { comparisonStartOf } from '#features/experiments/compare/run/start.ts';
-import { sweepIn } from '#features/experiments/sweep/read.ts';
-import { parseComparison } from '#scenario/comparisons/comparison.ts';
 import { runScenario } from '../../../../src/index.ts';
 import { inProcess } from '#test/released/in-process.ts';
 import { jsonLines } from '#test/released/released.ts';
@@ -35,18 +31,10 @@ test.each([[[]], [['--transport', 'tcp']]])('a comparison takes its end from --u
   expect((await inProcess('compare', fileOf({ compare }), '--until', '9', '--strict', ...more)).code).toBe(0);
 });
 
-test('a cluster that an option adds is said to ignore expect', async () => {
-  const file = fileOf({ protocol: 'paxos', commands: [], until: '1 s' });
-  const { code, errors } = await inProcess('compare', file, '--like', 'etcd', '--strict');
-  expect([code, errors]).toEqual([7, expect.stringContaining('ignores "expect"')]);
-});
-
-test.each([[['chosen']], [[]]])('many seeds warn that they ignore expect, if there is one: %j', (list) => {
-  const text = textOf({ compare, expect: list, sweep: { vary: { loss: ['0%', '1%'] } } });
-  const { starts } = comparisonStartOf(parseComparison(text, 'a', 5e6), null, 1);
-  const sweeps = [{}, { protocols: ['raft'] }].map((more) => sweepIn(text, 'a', { until: 5e6, ...more }).warnings);
-  for (const warnings of [repeatWarnings(starts), ...sweeps])
-    expect(warnings.filter((one) => one.includes('ignores "expect"'))).toHaveLength(list.length);
+test('a cluster that an option adds is judged by the expectations', async () => {
+  const file = fileOf({ protocol: 'paxos', commands: [], until: '1 s', expect: ['n2 crashes'] });
+  const { code, output } = await inProcess('compare', file, '--like', 'etcd');
+  expect([code, jsonLines(output).at(-1)!.conclusion.text]).toEqual([5, 'Failed: etcd: "n2 crashes" is broken.']);
 });
 
 test.each([

@@ -25,11 +25,3 @@ test.each([
     start: { remarks: [expect.stringContaining('line 2: "#3" was read as a comment')] },
   });
 });
-
-test('the window says that it ignores the expectations of a comparison, unless it is a built-in one', async () => {
-  const path = join(folder, 'expects.yaml');
-  writeFileSync(path, 'synod: 1\ntitle: Lab\ncompare: [raft, zab]\nuntil: 9 s\nexpect: [chosen]\n');
-  const open = (file: string) => readRunOrScenario(openers, diskAccess({} as never), file, 1);
-  expect(await open(path)).toMatchObject({ start: { remarks: [expect.stringContaining('ignores "expect"')] } });
-  expect(await open('same-partition')).toMatchObject({ start: { remarks: [] } });
-});

@@ -19,7 +19,8 @@ import {
   type AtlasSummary,
 } from './report.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK } from '#session/launch/exit-codes.ts';
+import { decide } from '#scenario/judge/verdict.ts';
+import { exitCodeFor } from '#session/launch/exit-codes.ts';
 import { write } from '#session/terminal/output.ts';
 import { journalPath, loadResume } from '#session/terminal/jobs/resume.ts';
 import { readShards } from '#session/terminal/jobs/shards.ts';
@@ -61,19 +62,26 @@ export async function mergeAtlas({ files, out, threads, json }: AtlasMergeOption
   return conclude(merged, { out, threads, json, signal: interruptSignal() });
 }
 
-interface Conclusion extends Pick<AtlasOptions, 'out' | 'threads' | 'json'> {
+interface Ending extends Pick<AtlasOptions, 'out' | 'threads' | 'json'> {
   readonly signal: AbortSignal;
 }
 
-async function conclude(summary: AtlasSummary, { out, threads, json, signal }: Conclusion): Promise<number> {
+async function conclude(summary: AtlasSummary, { out, threads, json, signal }: Ending): Promise<number> {
   let { complete } = summary;
   let poster: string | null = null;
   if (out !== null && complete && summary.shard === null) {
     complete = await saveRuns(summary, out, threads, signal);
     if (complete) await savePoster(summary, (poster = out));
   }
-  write(json ? `${JSON.stringify(summary)}\n` : describeAtlas(summary, poster));
-  return complete ? EXIT_OK : EXIT_INTERRUPTED;
+  const gaps = complete ? [] : [{ text: summary.complete ? 'the poster was not saved' : 'some cells were not played' }];
+  const conclusion = decide(
+    { gaps, interrupted: !complete },
+    {},
+    'every cell was played. The atlas measures progress, not safety',
+  );
+  // The JSON is the same as atlas.json, which holds only results.
+  write(json ? `${JSON.stringify(summary)}\n` : `${describeAtlas(summary, poster)}${conclusion.text}\n`);
+  return exitCodeFor(conclusion);
 }
 
 /** The result is false if saving was interrupted. */

@@ -14,17 +14,16 @@ import { tableSvg } from '#features/experiments/compare/table.ts';
 import { fileName } from '#util/system/file-name.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
 import { parseComparison } from '#scenario/comparisons/comparison.ts';
-import { RunJudge } from '#scenario/judge/run-judge.ts';
-import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
+import { decide } from '#scenario/judge/verdict.ts';
+import { findingsOf, passedText } from '#features/experiments/compare/run/cluster-judge.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
-import { unrunCommands } from '#scenario/waiting.ts';
-import { refusalText } from '#cluster/script/script.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { interruptSignal } from '#session/terminal/command.ts';
 import type { CompareOptions } from './options.ts';
 import { runsCsv, runsJson, runsText, subjectText, type FinishedComparedRun } from './report.ts';
 import { mergeRepeats, repeat } from './repeat.ts';
-import { EXIT_INTERRUPTED } from '#session/launch/exit-codes.ts';
+import { unplayed } from '#features/experiments/compare/many-runs.ts';
+import { printConclusion } from '../conclude.ts';
 import { assertFileKind } from '#session/terminal/files/file-kind.ts';
 import { printable } from '#util/printable.ts';
 import { runResult, saveResults, type ResultFile } from '#session/terminal/files/result-files.ts';
@@ -32,7 +31,6 @@ import { reportWriterFor, saveOutput, printWarnings } from '#session/terminal/fi
 import { singleRunNotes, runRealityNotes } from '#features/experiments/compare/summary.ts';
 import { chosenClusters } from '#features/experiments/compare/clusters.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
-import { exitCodeOf, strictExitCode } from '#session/terminal/run/conclude.ts';
 import { followRunNames } from '#session/terminal/names.ts';
 import { warn } from '#session/terminal/output.ts';
 
@@ -68,12 +66,8 @@ async function read({
   // Shards and resumed jobs must agree on the seeds.
   const fallback = shard === null && resume === null ? randomInt(SEED_COUNT) : 1;
   const chosen = chosenClusters(text, name, { like, transport, until });
-  if (kindOf(text) !== 'comparison') {
-    const start = comparisonStartOf(chosen ?? parseComparison(text, name, until), seed, fallback);
-    const added = start.starts.filter(({ expected }) => chosen?.expects && expected === null);
-    const remarks = added.map(({ title }) => `${title} is not among the file's clusters, so it ignores "expect".`);
-    return { ...start, remarks: [...start.remarks, ...remarks] };
-  }
+  if (kindOf(text) !== 'comparison')
+    return comparisonStartOf(chosen ?? parseComparison(text, name, until), seed, fallback);
   const opened = startOfSaved(parseComparisonFile(text, name), name);
   const saved = { ...opened, title: opened.title || name, until: opened.saved!.clusters[0]!.end.at };
   return seed === null && seeds === 1 ? saved : reseeded(saved, seed ?? saved.seed);
@@ -82,15 +76,17 @@ async function read({
 async function once(
   comparison: ComparisonStart,
   until: number,
-  { format, sort, svg, out, strict }: CompareOptions,
+  options: CompareOptions,
   signal: AbortSignal,
 ): Promise<number> {
+  const { format, sort, svg, out } = options;
   if (out !== null) await makeFolder(out);
   const played: Omit<FinishedComparedRun, 'file'>[] = [];
   const files: ResultFile[] = [];
+  /** The cluster that a signal stopped. What it has broken by then stays broken. */
+  let stopped: Pick<FinishedComparedRun, 'title' | 'verdict'>[] = [];
   for (const [index, start] of comparison.starts.entries()) {
     const run = new ComparedCluster(start);
-    const verdict = follow(run);
     let saved = comparison.saved?.clusters[index];
     do {
       const next = Math.min(until, run.cluster.now + TURN_US);
@@ -100,8 +96,11 @@ async function once(
       } else run.replayUntil(saved?.run.journal ?? [], next);
       await turn();
     } while (run.cluster.now < until && !signal.aborted);
-    if (signal.aborted) break;
     const { title } = start;
+    if (signal.aborted) {
+      stopped = [{ title, verdict: { ...run.verdict(), gaps: [] } }];
+      break;
+    }
     if (out !== null) files.push(resultOf(run, title, freeStem(title, files)));
     played.push({
       title,
@@ -109,50 +108,36 @@ async function once(
       measured: run.measured(),
       periods: run.measures.periods(run.cluster.now),
       digest: run.cluster.digest,
-      ...verdict(),
+      verdict: run.verdict(),
     });
   }
   const paths = out === null ? [] : await saveResults(out, files, warn);
-  if (played.length < comparison.starts.length) return EXIT_INTERRUPTED;
+  const { failures, gaps, warnings } = findingsOf([...played, ...stopped]);
+  const left = unplayed(played.length, comparison.starts.length, 'clusters');
+  const conclusion = decide(
+    {
+      failures,
+      gaps: [...left, ...gaps],
+      warnings: [...comparison.remarks, ...warnings],
+      interrupted: left.length > 0,
+    },
+    options,
+    passedText(played.map(({ verdict }) => verdict)),
+  );
+  if (left.length > 0) {
+    if (format === 'json') reportWriterFor(svg)(runsJson(comparison, until, [], sort, conclusion));
+    return printConclusion(conclusion, options);
+  }
   const runs = played.map((run, index) => ({ ...run, file: paths[index] ?? null }));
   const about = subjectText(comparison, until);
   if (svg !== null)
     await saveOutput(svg, tableSvg(sorted(runs, sort), about, singleRunNotes(comparison.starts, runs)), 'picture');
   const print = reportWriterFor(svg);
   if (format === 'csv') printWarnings(runRealityNotes(comparison.starts, runs));
-  if (format === 'json') print(runsJson(comparison, until, runs, sort));
+  if (format === 'json') print(runsJson(comparison, until, runs, sort, conclusion));
   else print(format === 'csv' ? runsCsv(runs, sort) : runsText(about, runs, sort));
-  const warnings = runs.flatMap((run) => run.warnings.map((warning) => `${run.title}: ${warning}`));
   if (format !== 'json') printWarnings(warnings);
-  const code = Math.max(...runs.map(({ exitCode }) => exitCode));
-  return strict ? strictExitCode(code, [...comparison.remarks, ...warnings]) : code;
-}
-
-/** Follows a cluster from its start. The returned function judges it where it stands, as `synod run` would. */
-function follow(run: ComparedCluster): () => Pick<FinishedComparedRun, 'expectations' | 'warnings' | 'exitCode'> {
-  const { start, cluster, measures } = run;
-  // Comparisons often carry a heavy load.
-  const judge = new RunJudge(start.header, start.expected);
-  const script = new ScriptWarnings(start.header);
-  run.onEvent = (event) => {
-    judge.take(event);
-    script.take(event, measures.world);
-  };
-  return () => {
-    const { scheduler, now } = cluster;
-    judge.expectations.conclude(now);
-    const { expectations, warnings } = judge.verdict();
-    const unrun = unrunCommands(cluster.run(), scheduler.scriptProgress(), now);
-    const exitCode = exitCodeOf({
-      violated: measures.world.violations.length > 0,
-      violationExpected: judge.expectsViolation,
-      broken: expectations.some(({ state }) => state === 'broken'),
-      // A shared expectation need not apply to every protocol, so that is only a warning.
-      unevaluated: false,
-    });
-    const skipped = scheduler.refused.map(refusalText);
-    return { expectations, exitCode, warnings: [...skipped, ...unrun.conditional, ...script.list(unrun), ...warnings] };
-  };
+  return printConclusion(conclusion, options);
 }
 
 function resultOf({ cluster, start }: ComparedCluster, title: string, stem: string): ResultFile {

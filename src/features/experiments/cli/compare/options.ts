@@ -6,12 +6,14 @@ import { flag, option, type RequestOf } from '#session/terminal/options/declare.
 import { overwrite, seedValue, strict, threadsOf, comparedOptions } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { checkOperands, checkShard, jobOptions } from '#session/terminal/jobs/options.ts';
+import { jobRequirements } from '../conclude.ts';
 
 export const compareCommand = declareCommand(
   {
     name: 'compare',
     summary: 'Run several protocols under the same faults',
-    details: 'It prints a table with a row for each.',
+    details:
+      'It prints a table with a row for each. Over many seeds, each "never" of the file is judged, and other expectations are counted.',
     operand: {
       syntax: '<FILE...>',
       value: { ...path, words: Object.keys(comparisonStories) },
@@ -34,6 +36,7 @@ export const compareCommand = declareCommand(
       svg: option(path, 'save a picture of the table; - is standard output'),
       overwrite,
       out: option(folder, 'save each run in DIR; not with --seeds'),
+      ...jobRequirements,
       strict: { ...strict, help: `${strict.help}; not with --seeds` },
       ...jobOptions,
     },

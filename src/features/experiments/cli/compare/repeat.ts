@@ -1,15 +1,18 @@
-import { repeatPlan } from '#features/experiments/compare/run/repeat.ts';
+import { repeatPlan, withoutExpectations } from '#features/experiments/compare/run/repeat.ts';
 import type { ComparisonStart } from '#features/experiments/compare/run/start.ts';
 import type { SeedResult } from '#features/experiments/compare/spread.ts';
 import { mediansSvg } from '#features/experiments/compare/table.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { clustersOf, judgeManyRuns, unplayed } from '#features/experiments/compare/many-runs.ts';
+import { decide } from '#scenario/judge/verdict.ts';
 import { reportWriterFor, saveOutput, printWarnings } from '#session/terminal/files/files.ts';
 import { loadResume, startForResume } from '#session/terminal/jobs/resume.ts';
 import { runBatch, showCount } from '#session/terminal/jobs/run.ts';
 import { runsShardFormat, runsShardJson } from '#session/terminal/jobs/runs-shard.ts';
 import { rangeOf, readShards } from '#session/terminal/jobs/shards.ts';
+import { printableLine } from '#util/printable.ts';
 import type { CompareOptions } from './options.ts';
-import { repeatWarnings, seedJson, spreadsCsv, spreadsJson, spreadsText } from './report.ts';
+import { printConclusion } from '../conclude.ts';
+import { seedJson, spreadsCsv, spreadsJson, spreadsText } from './report.ts';
 import { summariseRepeats } from '#features/experiments/compare/summary.ts';
 import { realityNotes } from '#cluster/checks/reality/text.ts';
 
@@ -24,7 +27,6 @@ export async function repeat(
   signal: AbortSignal,
 ): Promise<number> {
   const { seeds, shard, format, svg } = options;
-  printWarnings(repeatWarnings(comparison.starts));
   const resume = await loadResume(options.resume);
   const starts = comparison.starts.map((start) => startForResume(resume, start));
   // Remarks are left out because they contain the file name, which may differ between shards.
@@ -32,7 +34,8 @@ export async function repeat(
   const range = rangeOf(seeds, shard);
   const results: SeedResult[] = [];
   const plan = repeatPlan(starts, until, job.seed, range);
-  const { outcome } = await runBatch(plan, { ...options, resume }, signal, ({ result }) => {
+  const batch = { ...options, resume, asReleased: withoutExpectations };
+  const { outcome } = await runBatch(plan, batch, signal, ({ result }) => {
     results.push(result);
     if (format === 'json' && shard === null) reportWriterFor(svg)(seedJson(result, titlesOf(job)));
     else showCount(results.length, range.to - range.from, 'seeds');
@@ -57,18 +60,24 @@ async function conclude(
   engine: number,
   results: SeedResult[],
   complete: boolean,
-  { format, shard, sort, svg }: CompareOptions,
+  options: CompareOptions,
 ): Promise<number> {
+  const { format, shard, sort, svg } = options;
   const titles = titlesOf(job);
-  const summary = summariseRepeats(job.starts, results);
+  const { failures, gaps, passed, shares } = judgeManyRuns(clustersOf(job.starts, results), complete && shard === null);
+  const { from, to } = rangeOf(job.seeds, shard);
+  const left = unplayed(results.length, to - from, 'seeds');
+  const conclusion = decide({ failures, gaps: [...left, ...gaps], interrupted: !complete }, options, passed);
+  const figures = summariseRepeats(job.starts, results);
+  const summary = { ...figures, notes: [...shares, ...figures.notes] };
   const about = `${job.title}: ${results.length} seeds from ${results[0]?.seed ?? job.seed}`;
   if (svg !== null) await saveOutput(svg, mediansSvg(titles, summary, about), 'picture');
   const print = reportWriterFor(svg);
   if (format === 'csv') printWarnings(titles.flatMap((title, i) => realityNotes(title, summary.reality[i])));
+  if (format === 'csv') for (const share of shares) process.stderr.write(`${printableLine(share)}\n`);
   if (format === 'text') print(spreadsText(about, titles, results.length, summary, sort));
   else if (format === 'csv') print(spreadsCsv(titles, summary.spreads));
-  else if (shard === null) print(spreadsJson(job, job.until, results, summary, titles, complete));
+  else if (shard === null) print(spreadsJson(job, job.until, results, summary, titles, complete, conclusion));
   else print(runsShardJson('compare', engine, { shard, complete, job, results }));
-  if (results.some(({ measured }) => measured.some(({ violations }) => violations > 0))) return EXIT_VIOLATION;
-  return complete ? EXIT_OK : EXIT_INTERRUPTED;
+  return printConclusion(conclusion, options);
 }

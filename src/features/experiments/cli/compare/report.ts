@@ -1,7 +1,6 @@
 import { periodsJson } from '#view/results/period-json.ts';
 import type { Period } from '#cluster/results/period.ts';
 import { protocolOf } from '#protocols/kits.ts';
-import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import {
   columnNamed,
   countsAborts,
@@ -25,7 +24,9 @@ import {
 import { figureAt, QUARTILES } from '#features/experiments/compare/ranking.ts';
 import { paddedTitles, tableCsv, tableText } from '#features/experiments/compare/table.ts';
 import { resultsLines } from '#session/terminal/run/results-table.ts';
-import { ignoresExpect } from '#scenario/judge/run-judge.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
+import type { ClusterVerdict } from '#features/experiments/compare/run/cluster-judge.ts';
+import { clustersOf, sharesOf } from '#features/experiments/compare/many-runs.ts';
 import { csvOf } from '#util/csv.ts';
 import { latencyText } from '#util/format.ts';
 import { targetCounts } from '#features/experiments/compare/caveats.ts';
@@ -36,9 +37,7 @@ export interface FinishedComparedRun extends TitledMeasurement {
   readonly start: ComparedStart;
   readonly periods: readonly Period[];
   readonly digest: string;
-  readonly expectations: readonly ExpectationState[];
-  readonly warnings: readonly string[];
-  readonly exitCode: number;
+  readonly verdict: ClusterVerdict;
   readonly file: string | null;
 }
 
@@ -47,7 +46,7 @@ export function subjectText({ title, seed }: Pick<ComparisonStart, 'title' | 'se
 }
 
 export function runsText(about: string, runs: readonly FinishedComparedRun[], sort: MeasureColumn | null): string {
-  const broken = runs.flatMap(({ title, expectations }) => {
+  const broken = runs.flatMap(({ title, verdict: { expectations } }) => {
     return expectations
       .filter(({ state }) => state !== 'met')
       .map(
@@ -57,6 +56,7 @@ export function runsText(about: string, runs: readonly FinishedComparedRun[], so
   const violated = runs
     .filter(({ measured }) => measured.violations > 0)
     .map(({ title, measured }) => `${title}: checks found ${measured.violations} violations\n`);
+  const wrong = runs.flatMap(({ title, verdict }) => (verdict.wrongReplies ? `${title}: ${verdict.wrongReplies}` : []));
   const notes = [
     ...singleRunNotes(
       runs.map(({ start }) => start),
@@ -64,7 +64,7 @@ export function runsText(about: string, runs: readonly FinishedComparedRun[], so
     ),
     'One run names no winner: --seeds 200 shows what is typical.',
   ];
-  return `${about}\n\n${tableText(sorted(runs, sort))}\n${sorted(runs, sort).map(periodsText).join('')}${linesOf(notes)}${broken.join('')}${violated.join('')}`;
+  return `${about}\n\n${tableText(sorted(runs, sort))}\n${sorted(runs, sort).map(periodsText).join('')}${linesOf(notes)}${broken.join('')}${violated.join('')}${linesOf(wrong)}`;
 }
 
 /** A single row would only repeat the totals. */
@@ -86,10 +86,11 @@ export function runsJson(
   until: number,
   runs: readonly FinishedComparedRun[],
   sort: MeasureColumn | null,
+  conclusion: Conclusion,
 ): string {
   const columns = savedColumns(countsAborts(runs));
   const lines = sorted(runs, sort).map(
-    ({ title: own, start, measured, periods, digest, expectations, warnings, file }) => {
+    ({ title: own, start, measured, periods, digest, verdict: { expectations, wrongReplies, warnings }, file }) => {
       const { protocol, mutant = null } = start.header;
       return {
         type: 'run',
@@ -101,12 +102,24 @@ export function runsJson(
         periods: periodsJson(periods, protocolOf(start.header)),
         digest,
         expectations,
+        wrongReplies,
         warnings,
         file,
       };
     },
   );
-  return [...lines, { type: 'summary', title, seed, until, runs: runs.length, notes: singleRunNotes(starts, runs) }]
+  return [
+    ...lines,
+    {
+      type: 'summary',
+      title,
+      seed,
+      until,
+      runs: runs.length,
+      notes: runs.length === 0 ? [] : singleRunNotes(starts, runs),
+      conclusion,
+    },
+  ]
     .map((line) => `${JSON.stringify(line)}\n`)
     .join('');
 }
@@ -150,10 +163,6 @@ function spreadText(column: MeasureColumn, spread: Spread | null, seeds: number)
   return `   ${ranges}${some}${open > 0 ? `; unfinished in ${open}` : ''}`;
 }
 
-export function repeatWarnings(starts: readonly ComparedStart[]): string[] {
-  return starts.some(({ expected }) => expected) ? [ignoresExpect('A comparison over several seeds')] : [];
-}
-
 export function spreadsJson(
   { title, seed, starts }: ComparisonStart,
   until: number,
@@ -161,15 +170,19 @@ export function spreadsJson(
   { spreads, wins, unfair, reality, notes }: RepeatSummary,
   titles: readonly string[],
   complete: boolean,
+  conclusion: Conclusion,
 ): string {
+  const clusters = clustersOf(starts, results);
   const runs = spreads.map((columnsOf, i) => ({
     title: titles[i],
     columns: columnsOf,
     wins: wins[i],
     reality: reality[i],
+    violated: clusters[i]!.runs.filter(({ violations, judged }) => violations > 0 || judged?.wrongReplies).length,
+    expectations: sharesOf(clusters[i]!),
     targets: targetCounts(results.map(({ measured }) => measured[i]!)),
   }));
-  return `${JSON.stringify({ type: 'summary', title, seed, seeds: results.length, until, complete, runs, unfair, notes, warnings: repeatWarnings(starts) })}\n`;
+  return `${JSON.stringify({ type: 'summary', title, seed, seeds: results.length, until, complete, runs, unfair, notes, warnings: [], conclusion })}\n`;
 }
 
 export function spreadsCsv(titles: readonly string[], spreads: readonly Spreads[]): string {

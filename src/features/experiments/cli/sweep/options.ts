@@ -25,6 +25,7 @@ import {
 } from '#session/terminal/options/shared.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { checkOperands, jobOptions } from '#session/terminal/jobs/options.ts';
+import { jobRequirements } from '../conclude.ts';
 
 const axisValue: ValueParser<readonly (readonly [string, string[]])[]> = {
   label: 'NAME=LIST',
@@ -45,7 +46,7 @@ export const sweepCommand = declareCommand(
   {
     name: 'sweep',
     summary: 'Vary one or two settings over many seeds',
-    details: `The limits are ${VALUES_MAX} values per setting, ${POINTS_MAX} points, ${SEEDS_MAX} seeds and ${RUNS_MAX} runs.`,
+    details: `Each "never" of the file is judged in every run, and other expectations are counted. The limits are ${VALUES_MAX} values per setting, ${POINTS_MAX} points, ${SEEDS_MAX} seeds and ${RUNS_MAX} runs.`,
     operand: {
       syntax: '<FILE...>',
       value: { ...path, words: Object.keys(experiments) },
@@ -72,6 +73,7 @@ export const sweepCommand = declareCommand(
         folder,
         'save the typical and the worst run of each point in DIR; an unfinished sweep there is resumed',
       ),
+      ...jobRequirements,
       ...jobOptions,
     },
     examples: [

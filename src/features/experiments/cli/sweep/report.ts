@@ -1,6 +1,7 @@
 import type { MeasureColumn } from '#features/experiments/compare/columns.ts';
 import { paddedTitles } from '#features/experiments/compare/table.ts';
 import { runCount, type SweepResults } from '#features/experiments/sweep/results.ts';
+import type { Conclusion } from '#scenario/judge/verdict.ts';
 import type { SweepReport } from '#features/experiments/sweep/sweep.ts';
 import {
   caveatsOf,
@@ -16,11 +17,12 @@ import {
   worstWord,
   besideText,
   pointRealityText,
+  sharesText,
 } from '#features/experiments/sweep/text.ts';
 
-export function sweepText(reports: readonly SweepReport[]): string {
+export function sweepText(reports: readonly SweepReport[], shares: readonly string[] = []): string {
   const first = reports[0]!;
-  const notes = [...notesOf(first, ['violated', 'unanswered', 'skipped', 'aborted']), first.model]
+  const notes = [...shares, ...notesOf(first, ['violated', 'broken', 'unanswered', 'skipped', 'aborted']), first.model]
     .map((note) => `${note}\n`)
     .join('');
   return [`${first.title}\n${scopeText(first)}\n`, ...reports.map(tableOf), notes].filter(Boolean).join('\n');
@@ -60,6 +62,7 @@ function tableOf(report: SweepReport): string {
         : [
             ...pointRealityText(report, point),
             ...caveatsOf(point).map(({ text, seed }) => `${text} (seed ${seed})`),
+            ...sharesText(point),
           ].join(', '),
     ];
   });
@@ -80,11 +83,12 @@ export function sweepJson(
   results: SweepResults,
   measures: readonly MeasureColumn[],
   warnings: readonly string[] = results.warnings,
+  conclusion?: Conclusion,
 ): string {
   const { title, cells, clusters, axes, seed, seeds, until } = results.sweep;
   const reports = measures.map((column) => results.report(column));
   const lines = reports[0]!.points.map(
-    ({ cluster, at, runs, violated, skipped, named, hitLeader, unfinished, reality }, index) => ({
+    ({ cluster, at, runs, violated, broken, expectations, skipped, named, hitLeader, unfinished, reality }, index) => ({
       type: 'point',
       title: clusters[cluster],
       protocol: cells[index]!.start.header.protocol,
@@ -93,6 +97,8 @@ export function sweepJson(
       ),
       runs,
       violated,
+      broken,
+      expectations,
       skipped,
       hitLeader: named.runs === 0 ? null : hitLeader,
       unfinished,
@@ -119,6 +125,7 @@ export function sweepJson(
     complete: runs === runCount(results.sweep),
     warnings,
     model,
+    conclusion,
   };
   return [...lines, summary].map((line) => `${JSON.stringify(line)}\n`).join('');
 }

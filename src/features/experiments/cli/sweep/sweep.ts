@@ -1,5 +1,9 @@
 import { columnNamed } from '#features/experiments/compare/columns.ts';
-import type { RecordedSeedRun, RecordPiece } from '#features/experiments/compare/run/repeat.ts';
+import {
+  withoutExpectations,
+  type RecordedSeedRun,
+  type RecordPiece,
+} from '#features/experiments/compare/run/repeat.ts';
 import { fileName } from '#util/system/file-name.ts';
 import { ListPlan } from '#util/list-plan.ts';
 import { checkOutput } from '#session/terminal/files/save-file.ts';
@@ -11,7 +15,7 @@ import type { Sweep, SweepReport } from '#features/experiments/sweep/sweep.ts';
 import manifest from '#package.json' with { type: 'json' };
 import { STDIO } from '#session/terminal/options/values.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { decide } from '#scenario/judge/verdict.ts';
 import { reportWriterFor, saveOutput, warnAboutYaml, printWarnings } from '#session/terminal/files/files.ts';
 import { loadResume, startForResume } from '#session/terminal/jobs/resume.ts';
 import { runBatch, showCount } from '#session/terminal/jobs/run.ts';
@@ -22,6 +26,8 @@ import { printable } from '#util/printable.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { runResult, saveResults } from '#session/terminal/files/result-files.ts';
 import { checkShard } from '#session/terminal/jobs/options.ts';
+import { unplayed } from '#features/experiments/compare/many-runs.ts';
+import { printConclusion } from '../conclude.ts';
 import type { SweepOptions } from './options.ts';
 import { sweepJson, sweepText } from './report.ts';
 import { inputName, readInput } from '#session/terminal/files/input.ts';
@@ -52,11 +58,15 @@ export async function sweep(options: SweepOptions): Promise<number> {
     options.measure === null
       ? measuresWith(results, job.measure, job.beside)
       : [...new Set([options.measure, options.beside ?? options.measure])].map((id) => columnNamed(id)!);
+  const { failures, gaps, passed, shares } = results.verdict();
+  const { from, to } = rangeOf(runCount(job), shard);
+  const left = unplayed(results.runs, to - from, 'runs');
+  const conclusion = decide({ failures, gaps: [...left, ...gaps], interrupted: !complete }, options, passed);
   // Print first, so that the result survives a failure to write a file.
   const print = reportWriterFor(svg);
-  if (format === 'text') print(sweepText(reports));
+  if (format === 'text') print(sweepText(reports, shares));
   else if (format === 'csv') print(sweepCsv(results, measures));
-  else if (shard === null) print(sweepJson(results, measures, main.warnings));
+  else if (shard === null) print(sweepJson(results, measures, main.warnings, conclusion));
   else print(runsShardJson('sweep', engine, { shard, complete, job, results: rows }));
   if (format === 'csv')
     for (const warning of main.warnings) process.stderr.write(`synod: warning: ${printable(warning)}\n`);
@@ -64,10 +74,10 @@ export async function sweep(options: SweepOptions): Promise<number> {
     const { sweepSvg } = await import('#features/experiments/sweep/chart/svg.ts');
     await saveOutput(svg, sweepSvg(main, job.chart ?? defaultChart(job)), 'picture');
   }
-  const done =
-    complete && (out === null || shard !== null || (await saveRuns(job, main, out, options.threads, signal)));
-  if (main.points.some(({ violated }) => violated.runs > 0)) return EXIT_VIOLATION;
-  return done ? EXIT_OK : EXIT_INTERRUPTED;
+  if (!complete || out === null || shard !== null || (await saveRuns(job, main, out, options.threads, signal)))
+    return printConclusion(conclusion, options);
+  const unsaved = { text: `not all typical and worst runs were saved in ${out}` };
+  return printConclusion(decide({ failures, gaps: [unsaved, ...gaps], interrupted: true }, options, passed), options);
 }
 
 function withChoices(job: FileSweep, { measure, beside, chart }: SweepOptions): FileSweep {
@@ -89,7 +99,7 @@ async function play(options: SweepOptions): Promise<SweepOutcome> {
   const results = new SweepResults(job);
   const rows: SweepRow[] = [];
   const signal = interruptSignal();
-  const batch = { ...options, resume };
+  const batch = { ...options, resume, asReleased: withoutExpectations };
   const { outcome: complete } = await runBatch(sweepPlan(job, range), batch, signal, ({ index, result }) => {
     const row = results.addMeasured(index, result.measured[0]!);
     if (shard !== null) rows.push(row);
@@ -124,9 +134,15 @@ async function saveRuns(
   threads: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const wanted = points.flatMap(({ statistics, violated, missing, unanswered }, point) => {
+  const wanted = points.flatMap(({ statistics, violated, broken, missing, unanswered }, point) => {
     const empty = missing.runs > 0 ? missing : unanswered;
-    const runs = { typical: statistics?.typical, worst: statistics?.worst, violation: violated, 'no-value': empty };
+    const runs = {
+      typical: statistics?.typical,
+      worst: statistics?.worst,
+      violation: violated,
+      broken,
+      'no-value': empty,
+    };
     return Object.entries(runs).flatMap(([kind, run]) =>
       run?.seed == null
         ? []

@@ -46,10 +46,7 @@ export class ClusterGroup {
   }
 
   static begin(starts: readonly ComparedStart[]): ClusterGroup {
-    // Expectations apply only to finished runs.
-    const clusters = starts.map(
-      (start) => new ComparedCluster({ ...start, expected: null }, { keepBytes: KEEP_BYTES }),
-    );
+    const clusters = starts.map((start) => new ComparedCluster(start, { keepBytes: KEEP_BYTES }));
     return new ClusterGroup(clusters, 0, [momentOf(clusters, 0)], SPACING_US);
   }
 

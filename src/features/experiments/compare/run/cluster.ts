@@ -6,7 +6,6 @@ import { DivergedError } from '#cluster/run-file/error.ts';
 import type { RunFile } from '#cluster/run-file/run-file.ts';
 import { readOnlyReason } from '#cluster/run-file/schema.ts';
 import type { RunPlace, RunHeader } from '#cluster/setup/run.ts';
-import type { RunEvent } from '#cluster/events/events.ts';
 import { applyView } from '#cluster/world/world.ts';
 import { InlineCluster, type ClusterCheckpoint, type InlineOptions } from '#cluster/inline/inline.ts';
 import { replayTo } from '#cluster/inline/replay.ts';
@@ -14,8 +13,9 @@ import { SlotHistorian, type SlotHistory } from '#cluster/replay/slot-history.ts
 import type { NodeId } from '#protocols/kit/protocol.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { countUpTo } from '#util/bisect.ts';
-import type { Measured } from '../measured.ts';
+import type { Judgement, Measured } from '../measured.ts';
 import { Measures } from '../measures.ts';
+import { ClusterJudge, type ClusterVerdict } from './cluster-judge.ts';
 
 export interface ComparedStart {
   /** Unique within the comparison. */
@@ -28,6 +28,7 @@ export interface ClusterMoment {
   readonly checkpoint: ClusterCheckpoint;
   readonly measures: Measures;
   readonly history: SlotHistory;
+  readonly judge: ClusterJudge;
 }
 
 export type SavedRun = Pick<RunFile, 'run' | 'end' | 'digest'>;
@@ -39,8 +40,7 @@ export class ComparedCluster {
   readonly start: ComparedStart;
   readonly cluster: InlineCluster;
   readonly measures: Measures;
-  /** Called with each event, once it is measured. */
-  onEvent: ((event: RunEvent) => void) | null = null;
+  private readonly judge: ClusterJudge;
   private mark: LogMark;
   private readonly historian: SlotHistorian;
   private readonly stale = new Set<NodeId>();
@@ -57,6 +57,7 @@ export class ComparedCluster {
         ? new InlineCluster(header, options)
         : InlineCluster.resume({ header, journal: [...from.journal] }, from.checkpoint, options);
     this.measures = from?.measures.copy() ?? new Measures(header);
+    this.judge = from?.judge.fork() ?? new ClusterJudge(header, start.expected);
     this.historian = new SlotHistorian(this.cluster.scheduler.protocol, from?.history);
     this.mark = this.cluster.scheduler.log.mark();
   }
@@ -110,7 +111,7 @@ export class ComparedCluster {
     for (const event of readEvents(events)) {
       this.measures.take(event);
       this.historian.take(event);
-      this.onEvent?.(event);
+      this.judge.take(event, this.measures.world);
       if ('node' in event) this.stale.add(event.node);
     }
   }
@@ -129,7 +130,12 @@ export class ComparedCluster {
   checkpoint(): ClusterMoment {
     this.refreshViews();
     const { cluster, measures, historian } = this;
-    return { checkpoint: cluster.checkpoint(), measures: measures.copy(), history: historian.save(measures.world) };
+    return {
+      checkpoint: cluster.checkpoint(),
+      measures: measures.copy(),
+      history: historian.save(measures.world),
+      judge: this.judge.fork(),
+    };
   }
 
   get marks(): readonly DigestMark[] {
@@ -138,5 +144,13 @@ export class ComparedCluster {
 
   measured(): Measured {
     return this.measures.measured(this.cluster.now, this.cluster.scheduler.journal);
+  }
+
+  verdict(): ClusterVerdict {
+    return this.judge.verdict(this.cluster, this.measures.world);
+  }
+
+  judgement(): Judgement {
+    return this.judge.judgement(this.cluster, this.measures.world);
   }
 }

@@ -23,6 +23,7 @@ import { comparedFaultsOf } from './faults.ts';
 import { mirrorCommand } from './mirror-command.ts';
 import { ComparedFrameSource } from './frames.ts';
 import { ClusterGroup } from './cluster-group.ts';
+import { LiveVerdict } from './live-verdict.ts';
 import { seriesOf } from '#cluster/results/series.ts';
 import { withNames } from '#util/names.ts';
 
@@ -53,6 +54,7 @@ export class LiveComparison {
   private readonly post: (message: FromLive) => void;
   private readonly clock: () => number;
   private readonly pacer: Pacer;
+  private readonly verdict: LiveVerdict;
   private playback: Playback;
   private live: ClusterGroup;
   private past: ClusterGroup | null = null;
@@ -83,6 +85,7 @@ export class LiveComparison {
     this.post = post;
     this.clock = clock;
     this.pacer = new Pacer(clock, playback.speed, 0);
+    this.verdict = new LiveVerdict(clock);
     this.live = ClusterGroup.begin(starts);
     this.frames = starts.map((_, index) => new ComparedFrameSource(index + 1));
   }
@@ -405,6 +408,7 @@ export class LiveComparison {
         seeks,
         playback,
         measured,
+        verdict: this.verdict.of(shown, playback.playing),
         gaps,
         causes: shown.clusters.map(({ measures }) => measures.service.causes.diagnosis.islands),
         faults: this.faults(),

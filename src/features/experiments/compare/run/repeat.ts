@@ -1,13 +1,13 @@
 import type { RunFile } from '#cluster/run-file/run-file.ts';
+import { writtenExpectations } from '#scenario/run-file.ts';
 import { ListPlan, type IndexRange } from '#util/list-plan.ts';
 import type { Measured } from '../measured.ts';
+import { repeatStart, type RepeatStart } from '../repeat-start.ts';
 import type { SeedResult } from '../spread.ts';
-import { ComparedCluster, type ComparedStart } from './cluster.ts';
+import { ComparedCluster } from './cluster.ts';
 
 /** Events are measured at this interval of virtual time, which bounds memory. */
 const STRETCH_US = 1_000_000;
-
-type RepeatStart = Pick<ComparedStart, 'header'>;
 
 export interface RepeatPiece {
   readonly type: 'repeat';
@@ -27,11 +27,17 @@ export type RecordedSeedRun = Omit<RunFile, 'app'>;
 /** Seeds count up, and wrap around at 32 bits. */
 export const seedAt = (first: number, index: number): number => (first + index) % 2 ** 32;
 
+/** Returns the piece under which Synod 1.4 and earlier stored the same runs. */
+export function withoutExpectations(piece: unknown): RepeatPiece {
+  const { starts } = piece as RepeatPiece;
+  return { ...(piece as RepeatPiece), starts: starts.map(({ header }) => ({ header })) };
+}
+
 export function repeatPlan(starts: readonly RepeatStart[], until: number, first: number, range: IndexRange) {
-  const headers = starts.map(({ header }) => ({ header }));
+  const own = starts.map(repeatStart);
   return new ListPlan<RepeatPiece, SeedResult>(range, (index) => ({
     type: 'repeat',
-    starts: headers,
+    starts: own,
     seed: seedAt(first, index),
     until,
   }));
@@ -42,11 +48,12 @@ export function repeatSeed({ starts, seed, until }: RepeatPiece): SeedResult {
 }
 
 export function measureRun(start: RepeatStart, seed: number, until: number): Measured {
-  return play(start, seed, until).measured();
+  const played = play(start, seed, until);
+  return { ...played.measured(), judged: played.judgement() };
 }
 
 export function recordRun(piece: RecordPiece): RecordedSeedRun {
-  const { cluster } = play(piece, piece.seed, piece.until);
+  const { cluster, start } = play(piece, piece.seed, piece.until);
   const { seq, digest, marks } = cluster.scheduler.log;
   return {
     title: piece.title,
@@ -54,12 +61,14 @@ export function recordRun(piece: RecordPiece): RecordedSeedRun {
     end: { at: cluster.now, seq },
     digest,
     marks: [...marks],
-    expect: null,
+    expect: writtenExpectations(start.expected),
   };
 }
 
-function play({ header }: RepeatStart, seed: number, until: number): ComparedCluster {
-  const one = new ComparedCluster({ title: '', header: { ...header, seed }, expected: null });
+function play(start: RepeatStart, seed: number, until: number): ComparedCluster {
+  const header = { ...start.header, seed };
+  const { script: _, ...run } = header;
+  const one = new ComparedCluster({ title: '', header, expected: start.expected ? { ...start.expected, run } : null });
   for (let at = 0; at < until;) one.runUntil((at = Math.min(until, at + STRETCH_US)));
   return one;
 }

@@ -7,6 +7,7 @@ import { Refusal } from '#util/refusal.ts';
 import { scenarioRun } from '#scenario/start.ts';
 import type { SweepSpec } from '#scenario/sweep.ts';
 import type { ComparedStart } from './cluster.ts';
+import type { RepeatStart } from '../repeat-start.ts';
 import type { ComparisonFile } from '#scenario/comparisons/comparison-file.ts';
 import { journalWithLeaderPlaceholders } from '#cluster/script/leader-faults.ts';
 import { refuseIdle } from '#scenario/parse.ts';
@@ -95,6 +96,11 @@ export function headerWithScript({ run: { header, journal } }: { readonly run: R
   );
   const script = [...(header.script ?? []), ...done.map(({ at, command }) => ({ at, command }))];
   return { ...header, ...(script.length > 0 && { script }) };
+}
+
+/** Returns the expectations for a scenario that ends at `until` (µs). One that ends elsewhere would change their meaning. */
+export function sharedExpectations([first]: readonly Pick<RepeatStart, 'expected'>[], until: number): string[] {
+  return first?.expected?.until === until ? first.expected.list.map(({ text }) => text) : [];
 }
 
 export function reseeded({ saved, ...start }: ComparisonStart, seed: number): ComparisonStart {

@@ -83,7 +83,7 @@ test('the same seed gives the same measures, and another seed different ones', (
   const [one, other] = [plan.next()!, plan.next()!];
   const results = [one, other].map(repeatSeed);
   expect(repeatSeed(other)).toEqual(results[1]);
-  expect(results[0]!.measured[0]).toEqual(played(starts[0]!, 30_000_000).measured());
+  expect(results[0]!.measured[0]).toMatchObject(played(starts[0]!, 30_000_000).measured());
   expect(results[0]!.measured[0]!.median).not.toEqual(results[1]!.measured[0]!.median);
   // Results are reported in seed order, whichever thread finishes first.
   expect([plan.next(), plan.end(other, results[1]!), plan.result()]).toEqual([null, [], false]);

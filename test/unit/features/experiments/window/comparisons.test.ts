@@ -388,12 +388,15 @@ test("a comparison supplies the window's title only while it is shown", async ()
   expect(comparisons.shownState).toBeNull();
 });
 
-test('a story and its saved comparison say that their expectations are not judged', async () => {
+test('a story and its saved comparison have their expectations', async () => {
   const { comparisons, openers, path } = setUp();
   await comparisons.beginStory('blocked');
   expect(comparisons.document.info.hasExpectations).toBe(true);
   await save(comparisons, path);
   expect(parseSource(openers, { name: 'saved.synod', text: readFileSync(path, 'utf8'), seed: null })).toMatchObject({
-    start: { remarks: [expect.stringContaining('ignores "expect"')] },
+    start: {
+      remarks: [],
+      starts: comparisons.document.starts.map(() => ({ expected: { list: [{ text: 'never two values' }] } })),
+    },
   });
 });

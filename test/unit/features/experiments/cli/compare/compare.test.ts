@@ -29,7 +29,14 @@ async function printed(...args: string[]): Promise<{ readonly code: number; read
 }
 
 test('compare prints a table row for each protocol', async () => {
-  const { code, text } = await printed('--until', '40', '--sort', 'leaderless');
+  const { code, text } = await printed(
+    '--until',
+    '40',
+    '--no-require-complete',
+    '--no-require-commands',
+    '--sort',
+    'leaderless',
+  );
   expect(code).toBe(0);
   expect(text).toMatch(/^The leader is cut off: 40 s of virtual time, seed 11\n\n {2,}Decisions {2}/);
   expect(text.match(/, by period\nFrom +Island +(Chosen|Committed)/g)).toHaveLength(3);
