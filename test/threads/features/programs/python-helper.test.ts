@@ -16,8 +16,8 @@ const pythonIn = (page: string): string =>
   )[0]!;
 
 /** Gives the inputs to a node with these methods. Returns the types of the messages in each line that it printed. */
-function play(methods: string, inputs: readonly object[]) {
-  const node = `class Mine(Node):\n${methods.replaceAll(/^/gm, '    ')}\nrun(Mine)`;
+function play(methods: string, inputs: readonly object[], before = '') {
+  const node = `${before}\nclass Mine(Node):\n${methods.replaceAll(/^/gm, '    ')}\nrun(Mine)`;
   const { status, stdout, stderr } = spawnSync(PYTHON, ['-c', `${edited('python/synod.py', [])}\n${node}`], {
     input: [INIT, ...inputs].map((body) => `${JSON.stringify({ src: 'synod', body })}\n`).join(''),
     encoding: 'utf8',
@@ -55,6 +55,40 @@ test.each(['asyncio.sleep(0)', 'asyncio.sleep(1)'])('await %s ends the process, 
     { type: 'go' },
   ]);
   expect([status, stderr]).toEqual([1, expect.stringMatching(/in on_go[^]*await self\.sleep\(ms\)/)]);
+});
+
+const ASYNCIO_USES = [
+  'asyncio.ensure_future(self.work())',
+  'asyncio.create_task(self.work())',
+  'asyncio.get_event_loop().create_task(self.work())',
+  'asyncio.get_event_loop().call_later(1, print)',
+  'asyncio.new_event_loop().create_task(self.work())',
+  'asyncio.gather(self.work())',
+  'asyncio.run(self.work())',
+  'asyncio.Event()',
+  'asyncio.Queue()',
+  'asyncio.Future()',
+];
+
+test.each(ASYNCIO_USES)(
+  '%s ends the process even if the handler catches errors, wherever asyncio is imported',
+  (use) => {
+    const handler = `def on_go(self, *_):\n    import asyncio\n    try: ${use}\n    except: pass\nasync def work(self): pass`;
+    for (const [methods, before] of [
+      [handler, ''],
+      [`async ${handler}`, 'import asyncio'],
+    ] as const) {
+      const { status, stderr } = play(methods, [{ type: 'go' }], before);
+      expect([status, stderr]).toEqual([1, expect.stringMatching(/in on_go[^]*RuntimeError: .*self\.spawn/)]);
+    }
+  },
+);
+
+test('a loop or an event that was made before the start is refused too, but importing asyncio is harmless', () => {
+  const before = 'import asyncio\nloop, event = asyncio.new_event_loop(), asyncio.Event()';
+  const statusOf = (use: string) => play(`async def on_go(self, *_):\n    ${use}`, [{ type: 'go' }], before).status;
+  expect(['loop.call_later(1, print)', 'await event.wait()', 'pass'].map(statusOf)).toEqual([1, 1, 0]);
+  expect(play('def on_go(self, *_):\n    import asyncio', [{ type: 'go' }])).toMatchObject({ status: 0, stderr: '' });
 });
 
 function tested(main: string, files: Record<string, string> = {}) {

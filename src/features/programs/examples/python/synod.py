@@ -4,7 +4,9 @@ For runs that replay exactly, keep all state in the instance, use only self.now 
 and sort a set before you loop over it: its order differs between processes.
 """
 import collections
+import importlib.machinery
 import json
+import os
 import random
 import sys
 import threading
@@ -13,6 +15,10 @@ import types
 
 _network = sys.stdout
 _lock = threading.Lock()  # Under Maelstrom, timers fire on threads of their own.
+_NO_ASYNCIO = (
+    "asyncio cannot run in Synod: start a task with self.spawn(call), await self.sleep(ms) or call self.set_timer "
+    "for a delay, and await self.future() in place of an event, a lock or a queue"
+)
 
 
 class Future:
@@ -129,7 +135,7 @@ class Node:
                 continue
             except RuntimeError as error:
                 if "event loop" in str(error):
-                    error.args = ("asyncio cannot run in Synod: await self.sleep(ms) or self.future() instead",)
+                    error.args = (_NO_ASYNCIO,)
                 raise
             awaited._waiting.append(call)
 
@@ -169,7 +175,40 @@ class Node:
         self.spawn(self.start(body.get("lockstep", {}).get("stored", {})))
 
 
+def _refuse_asyncio(*_, **__):
+    """Ends the process at once. A handler could catch an exception, and its task would be lost without a word."""
+    import traceback
+
+    print("Traceback (most recent call last):", file=sys.stderr)
+    traceback.print_stack(sys._getframe(1))
+    print("RuntimeError: " + _NO_ASYNCIO, file=sys.stderr, flush=True)
+    os._exit(1)
+
+
+class _AsyncioGuard:
+    """Nobody runs an event loop here, so each use of asyncio is refused. A library may still import it."""
+
+    def install(self):
+        asyncio = sys.modules.get("asyncio")
+        if asyncio is None:  # Importing it here would slow every start.
+            return sys.meta_path.insert(0, self)
+        for name in ("BaseEventLoop", "Event", "Lock", "Condition", "Semaphore", "Queue"):
+            getattr(asyncio, name).__init__ = _refuse_asyncio
+        for name in ("call_soon", "call_soon_threadsafe", "call_at", "create_task", "create_future"):
+            setattr(asyncio.BaseEventLoop, name, _refuse_asyncio)
+        asyncio.run = asyncio.sleep = _refuse_asyncio
+        asyncio._set_running_loop(type("NoLoop", (), {"__getattr__": _refuse_asyncio})())
+
+    def find_spec(self, name, *_):
+        spec = importlib.machinery.PathFinder.find_spec(name) if name == "asyncio" else None
+        if spec:
+            execute = spec.loader.exec_module
+            spec.loader.exec_module = lambda module: (execute(module), self.install())
+        return spec
+
+
 def run(node_class):
+    _AsyncioGuard().install()
     sys.stdout = sys.stderr  # print() goes to the log, which Synod shows by node.
     for line in sys.stdin.buffer:
         message = json.loads(line)
