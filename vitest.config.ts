@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import vue from '@vitejs/plugin-vue';
 import { globSync } from 'tinyglobby';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { breadth } from './test/support/breadth.ts';
 import { hasTestsOf, TIER } from './test/support/tiers.ts';
 import { STATE_MS, TEST_MS } from './test/support/timeouts.ts';
+import { vuePlugin } from './build/vue-plugin.mjs';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 
@@ -114,7 +114,7 @@ export default defineConfig({
           setupFiles: [...SET_UP, 'test/component/support/setup.ts', ...PRELOAD],
           ...VUE_BUILD,
         },
-        [withoutStyles, vue()],
+        [withoutStyles, vuePlugin()],
       ),
     ],
   },

@@ -1,8 +1,8 @@
 // Vite configuration of the renderer: static files that the app serves to its window over app://.
 import { basename, join, normalize, sep } from 'node:path';
-import vue from '@vitejs/plugin-vue';
 import { bundleLicences } from './notices.mjs';
 import { outDir, root } from './setup/paths.mjs';
+import { vuePlugin } from './vue-plugin.mjs';
 
 /** Modules that must run before all others. Each needs a file of its own: a shared file runs before the entry that imports it. */
 const FIRST = ['initial-session', 'no-eval'];
@@ -30,7 +30,7 @@ export function rendererConfig(folder = join(outDir, 'renderer')) {
     base: './',
     configFile: false,
     logLevel: 'warn',
-    plugins: [vue(), preloadFont, bundleLicences('licenses.md')],
+    plugins: [vuePlugin(), preloadFont, bundleLicences('licenses.md')],
     build: {
       outDir: folder,
       emptyOutDir: true,

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { realpathSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { join } from 'node:path';
-import vue from '@vitejs/plugin-vue';
 import { createServer, normalizePath } from 'vite';
 import { outDir, root } from '../setup/paths.mjs';
+import { vuePlugin } from '../vue-plugin.mjs';
 
 const HOST = '127.0.0.1';
 
@@ -27,7 +27,7 @@ export async function startServer() {
     configFile: false,
     clearScreen: false,
     cacheDir: join(outDir, 'dev', 'vite'),
-    plugins: [vue(), withoutPolicy],
+    plugins: [vuePlugin(), withoutPolicy],
     server: {
       middlewareMode: true,
       cors: false,

@@ -4,6 +4,7 @@ import { BrowserWindow, nativeTheme, screen, type Rectangle } from 'electron';
 import type { DocumentState } from '#session/files/document.ts';
 import { APP_PAGE } from './security/asset.ts';
 import { zoomWithKeys } from './zoom.ts';
+import { visibleText } from '#util/printable.ts';
 
 const SIZE = { width: 1440, height: 900 };
 /** The minimum window size. It fits 1024 × 600, and 1366 × 768 at 125 %, with a task bar and title bar. */
@@ -59,7 +60,7 @@ export function openWindow(outDir: string, boundsFile: string): BrowserWindow {
 }
 
 export function showDocument(window: BrowserWindow, { title, path, edited }: DocumentState): void {
-  const name = path === null ? title : basename(path);
+  const name = visibleText(path === null ? title : basename(path));
   window.setTitle(`${edited ? '• ' : ''}${name === '' ? '' : `${name} – `}Synod`);
   if (process.platform !== 'darwin') return;
   window.setRepresentedFilename(path ?? '');

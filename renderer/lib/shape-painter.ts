@@ -1,5 +1,6 @@
 import type { Shape } from '#view/picture/shapes.ts';
 import type { Colour } from './tokens.ts';
+import { visibleText } from '#util/printable.ts';
 
 const TAU = 2 * Math.PI;
 const paths = new Map<string, Path2D>();
@@ -44,7 +45,7 @@ function paint(
       context.font = `${shape.bold === true ? '600 ' : ''}${shape.size}px ${font}`;
       context.textAlign = shape.align === 'middle' ? 'center' : (shape.align ?? 'start');
       context.fillStyle = colour(shape.ink);
-      context.fillText(shape.text, shape.x, shape.y);
+      context.fillText(visibleText(shape.text), shape.x, shape.y);
       return;
     case 'line':
       context.beginPath();

@@ -2,6 +2,7 @@ import { markStyles, type MarkShape } from './mark-styles.ts';
 import { trackXOf, TRACK_PAD, type MarkCluster } from './mark-clusters.ts';
 import type { PeriodBand } from './bands.ts';
 import type { MarkLabel } from './labels.ts';
+import { visibleText } from '#util/printable.ts';
 
 export const TRACK_HEIGHT = 34;
 export const LABEL_SIZE = 12;
@@ -92,7 +93,7 @@ function paintLabels(
   for (const { cluster, text, x, align } of labels) {
     context.fillStyle = colour(cluster.kind === 'chosen' ? '--chosen-text' : '--text-2');
     context.textAlign = align;
-    context.fillText(text, x, cluster.lane === 'above' ? ABOVE - 1 : BELOW);
+    context.fillText(visibleText(text), x, cluster.lane === 'above' ? ABOVE - 1 : BELOW);
   }
 }
 

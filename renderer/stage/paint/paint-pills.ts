@@ -7,6 +7,7 @@ import { solidOf } from '#view/picture/value-palette.ts';
 import { DRIFT_MS, type PacketScene } from '../packets/packets.ts';
 import { PILL, pillCentre, type Pill } from '../packets/pills.ts';
 import { Sticker } from './sticker.ts';
+import { visibleText } from '#util/printable.ts';
 
 /** The gap between a marked pill and its ring, and the room for both, px. */
 const MARK = 3;
@@ -102,6 +103,6 @@ export class PillPainter {
     c.font = `500 ${PILL.font}px ${palette.font}`;
     c.textAlign = 'center';
     c.textBaseline = 'middle';
-    c.fillText(text, 0, 0.5, width - 2 * PILL.padding);
+    c.fillText(visibleText(text), 0, 0.5, width - 2 * PILL.padding);
   }
 }

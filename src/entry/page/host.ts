@@ -17,6 +17,7 @@ import { PageJournals } from './journals.ts';
 import { PageStore } from './store.ts';
 import { Workers } from './workers.ts';
 import { bookmarkedHandlers, pageFeatures, preferSolution } from './features.ts';
+import { visibleText } from '#util/printable.ts';
 
 const resumed = (menu: string): MainProblem => ({
   title: 'You are back where you left off',
@@ -62,7 +63,7 @@ const app = createApp({
   access: browserFiles,
   journals,
   send: sendToWindow,
-  onDocument: ({ title }) => (document.title = `${title && `${title} – `}Synod`),
+  onDocument: ({ title }) => (document.title = `${title && `${visibleText(title)} – `}Synod`),
   // What the browser does not store stays under Recent runs, in memory.
   mayDiscard: async () => true,
   setDraft: (excerpt) => (draft = excerpt),

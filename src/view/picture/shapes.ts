@@ -1,4 +1,5 @@
 import { columnsOf, graphemesOf } from '#util/graphemes.ts';
+import { visibleText } from '#util/printable.ts';
 
 /** A drawing primitive for both canvas and SVG. Lengths are in px; colours are design tokens such as `--text`. */
 export type Shape =
@@ -70,12 +71,12 @@ export type Shape =
 const LETTER = 0.54;
 
 export function textWidth(text: string, size: number): number {
-  return columnsOf(text) * size * LETTER;
+  return columnsOf(visibleText(text)) * size * LETTER;
 }
 
 /** Returns an upper bound on a text's width, since a file may be opened where the window's font is missing. */
 export function widthBound(text: string, size: number, bold = false): number {
-  return graphemesOf(text).reduce((sum, letter) => sum + emsOf(letter), 0) * size * (bold ? 1.13 : 1);
+  return graphemesOf(visibleText(text)).reduce((sum, letter) => sum + emsOf(letter), 0) * size * (bold ? 1.13 : 1);
 }
 
 function emsOf(letter: string): number {

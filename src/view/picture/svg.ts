@@ -1,4 +1,5 @@
 import type { Shape } from './shapes.ts';
+import { visibleText } from '#util/printable.ts';
 
 interface SvgOptions {
   readonly width: number;
@@ -159,8 +160,10 @@ function round(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** Escapes text for XML or HTML, and replaces the characters that XML forbids. */
+/** Escapes text for XML or HTML, with its control characters, and replaces what XML forbids. */
 export function escaped(text: string): string {
   const entities: { readonly [sign: string]: string } = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-  return text.replace(/[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu, '\ufffd').replace(/[&<>"]/g, (sign) => entities[sign]!);
+  return visibleText(text)
+    .replace(/[\ufffe\uffff]/gu, '\ufffd')
+    .replace(/[&<>"]/g, (sign) => entities[sign]!);
 }

@@ -39,3 +39,39 @@ test('every view calls the nodes by their names, and the next run has numbers ag
   await person.begin({ seed: 1 });
   await expect(window).not.toContainText('P1');
 });
+
+test('a direction control in a value, a title or a note is shown, and reverses nothing @slow', async ({
+  person,
+  folder,
+}) => {
+  const { app, page } = person;
+  const file = join(folder, 'reversed.yaml');
+  writeFileSync(
+    file,
+    String.raw`synod: 1
+title: "One\u202Etwo"
+about: "A bell\u0007, שלום and 👩‍👩‍👧"
+protocol: paxos
+nodes: 3
+seed: 1
+commands:
+  - { at: 1 s, type: propose, node: n1, value: "a\u202Eb" }
+notes:
+  - { at: 9 s, text: "A note\u2067 with an isolate" }
+`,
+  );
+  await person.begin({ seed: 1 });
+  await app.chooseFile(file);
+  await person.menu('open');
+  await expect(page.locator('body')).toContainText(String.raw`One\u202etwo`);
+  await person.openPanels();
+  await app.advance(9.5);
+  await expect(page.locator('.headline')).toContainText(String.raw`a\u202eb`);
+  await expect(page.locator('body')).toContainText('שלום and 👩‍👩‍👧');
+  const shown = await page.evaluate(() => [
+    document.body.textContent,
+    ...Array.from(document.querySelectorAll('[title]'), (one) => one.getAttribute('title')),
+  ]);
+  await page.screenshot({ path: '/tmp/scratch-leak/shot.png' });
+  expect(shown.join('\n').match(/.{0,30}(?![\t\n])[\p{Cc}\p{Bidi_Control}]/gu)).toBeNull();
+});

@@ -2,6 +2,7 @@ import { escaped } from '#view/picture/svg.ts';
 import type { Reel } from './film.ts';
 import player from './player.js?raw';
 import style from './style.css?raw';
+import { visibleText } from '#util/printable.ts';
 
 export interface HandoutBranch extends Reel {
   /** Its table of periods, as HTML. */
@@ -14,7 +15,9 @@ export function handoutPage(name: string, branches: readonly HandoutBranch[]): s
   const tables = branches.map((one) => (branches.length > 1 ? `<h2>${escaped(one.name)}</h2>` : '') + one.results);
   const reels = branches.map(({ results: _, ...reel }) => reel);
   // Without `<`, no text can close the script element.
-  const data = JSON.stringify(reels).replaceAll('<', String.raw`\u003c`);
+  const data = JSON.stringify(reels, (_key, value: unknown) =>
+    typeof value === 'string' ? visibleText(value) : value,
+  ).replaceAll('<', String.raw`\u003c`);
   return `<!doctype html>
 <html lang="en">
 <head>
