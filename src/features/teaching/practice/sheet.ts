@@ -1,4 +1,4 @@
-/** Writes a practice set as one HTML page to print: the questions, the answer key, or both. */
+/** Writes a practice set as one HTML page to print: the questions, or the answer key. */
 import { givenKitOf } from '#cluster/setup/given.ts';
 import type { GivenState } from '#protocols/kit/given.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
@@ -18,7 +18,7 @@ const TINTS = ['#d7e6fb', '#fde3c0', '#d3efd6', '#f8d5df', '#e3dbf6', '#fbf3b9',
 const STYLE = `
 @page { margin: 16mm; @bottom-center { content: 'Page ' counter(page) ' of ' counter(pages); font: 9pt system-ui, sans-serif; } }
 body { max-width: 180mm; margin: 0 auto; color: #111; background: #fff; font: 10.5pt/1.35 system-ui, sans-serif; }
-@media screen { body { padding: 12mm; } main + .key { margin-top: 16mm; padding-top: 8mm; border-top: 1px dashed #888; } }
+@media screen { body { padding: 12mm; } }
 header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; gap: 2mm 6mm; }
 h1 { margin: 0; font-size: 15pt; }
 h2 { margin: 0; font-size: inherit; }
@@ -39,11 +39,9 @@ ol { margin: 0; padding: 0; list-style: none; }
 li { margin: 1.5mm 0; }
 li::before { content: ''; display: inline-block; width: 3mm; height: 3mm; margin-right: 2mm; border: 1px solid #111; }
 .answer .history { margin-left: 4mm; }
-main + .key { break-before: page; }
 `;
 
-/** @param part null for both, with the key on a new page */
-export function sheetOf({ set, steps }: PreparedPractice, part: SheetPart | null): string {
+export function sheetOf({ set, steps }: PreparedPractice, part: SheetPart): string {
   // The seed would let students generate the key, so only the key shows it. Browsers print the title on every page.
   const title = `${escaped(protocolNamed(set.protocol).title)} practice`;
   const articles = set.questions.map((question, i) => questionHtml(question, i + 1, set.protocol)).join('\n');
@@ -71,7 +69,7 @@ ${set.questions.map((question, i) => answerHtml(question, i + 1, steps[i]!.histo
 <style>${STYLE}</style>
 </head>
 <body>
-${part === 'key' ? '' : questions}${part === 'questions' ? '' : key}</body>
+${part === 'key' ? key : questions}</body>
 </html>
 `;
 }

@@ -16,7 +16,7 @@ export const practiceCommand = declareCommand(
     name: 'practice',
     summary: 'Draw exam questions that catch common mistakes',
     details:
-      'Writes a lesson for synod app, or a sheet to print with its answer key. The same seed gives the same set.',
+      'Writes a lesson for synod app, or a sheet to print, NAME.html, and its answer key, NAME-key.html. The same seed gives the same set.',
     operand: { syntax: '<PROTOCOL>', value: choice(names, matchProtocol), help: 'what the questions are about' },
     options: {
       seed: option(seedValue, 'seed of the set; by default a random one, which the title shows'),
@@ -28,7 +28,7 @@ export const practiceCommand = declareCommand(
         },
         'ask questions that catch this misconception',
       ),
-      part: option(choice(sheetParts), 'write only this part of a sheet'),
+      part: option(choice(sheetParts), 'write only the sheet or only its key, to --out'),
       out: option(path, 'write a lesson to NAME.yaml or a sheet to NAME.html; by default the lesson is printed'),
       overwrite,
     },
@@ -38,13 +38,14 @@ export const practiceCommand = declareCommand(
     ],
   },
   ({ out, ...values }, [protocol]) => {
-    if (out !== null && /\.(?:pdf|docx?|png|svg|json|synod)$/i.test(out))
+    if (out !== null && /\.(?:pdf|docx?|odt|rtf|md|tex|txt|png|svg|json|synod)$/i.test(out))
       throw new UsageError(`--out cannot write ${out}: name a .yaml lesson, or an .html sheet that a browser prints`);
     if (values.part !== null && !isSheet(out)) throw new UsageError('--part is about a sheet: add --out NAME.html');
     const known = misconceptionsOf(protocol!);
     if (values.focus !== null && !known.includes(values.focus))
       throw new UsageError(`--focus for ${protocol} must be one of ${known.join(', ')}`);
-    return { type: 'practice', protocol: protocol!, out, ...values };
+    const keyFile = isSheet(out) && values.part === null ? out!.replace(/\.\w+$/, '-key$&') : null;
+    return { type: 'practice', protocol: protocol!, out, keyFile, ...values };
   },
 );
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
@@ -25,6 +25,12 @@ async function printed(args: string, ...more: string[]): Promise<string> {
 async function saved(args: string, name: string): Promise<string> {
   expect(await printed(args, '--out', join(folder, name))).toBe('');
   return readFileSync(join(folder, name), 'utf8');
+}
+
+async function sheetAndKey(args: string, name: string): Promise<[string, string]> {
+  const [sheet, key] = [join(folder, `${name}.HTML`), join(folder, `${name}-key.HTML`)];
+  expect(await printed(args, '--out', sheet)).toContain(key);
+  return [readFileSync(sheet, 'utf8'), readFileSync(key, 'utf8')];
 }
 
 it('a seed gives the same bytes in a file and on standard output, and another seed other questions', SLOW, async () => {
@@ -55,7 +61,7 @@ it.each(['raft', 'paxos', 'multipaxos'])(
   SLOW,
   async (protocol) => {
     const args = `${protocol} --seed 7 --questions 2`;
-    const [sheet, key] = (await saved(args, 'SET.HTML')).split('<section class="key">') as [string, string];
+    const [sheet, key] = await sheetAndKey(args, protocol);
     const articles = sheet.split('<article').slice(1);
     writtenQuestions(await printed(args)).forEach(({ say, answers, explain, start }, i) => {
       const right = answers.findIndex((one) => one.right);
@@ -70,6 +76,15 @@ it.each(['raft', 'paxos', 'multipaxos'])(
     expect(sheet + key).not.toMatch(/<script|<link|src=|url\(/);
   },
 );
+
+it('a sheet’s key and seed go to a second file, which replaces nobody’s work', async () => {
+  const args = 'paxos --seed 424242 --questions 1';
+  const pages = await sheetAndKey(args, 'both');
+  expect(pages.map((page) => /424242|class="answer"/.test(page))).toEqual([false, true]);
+  writeFileSync(join(folder, 'mine-key.HTML'), 'My own key');
+  await expect(sheetAndKey(args, 'mine')).rejects.toThrow('mine-key.HTML exists');
+  expect(existsSync(join(folder, 'mine.HTML'))).toBe(false);
+});
 
 it('the questions and the key can be saved apart, each with page numbers', async () => {
   const questions = await saved('paxos --seed 7 --questions 1 --part questions', 'questions.html');
