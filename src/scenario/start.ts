@@ -13,6 +13,7 @@ import { runNotes } from './notes.ts';
 import { scriptOf, TRACE_SEED_DEFAULT } from './trace/trace.ts';
 import { checkProgramScript, type StartedProgram } from './program.ts';
 import { forWorkload } from './workload.ts';
+import { withoutHome } from '#util/home-folder.ts';
 
 export interface ScenarioRun {
   readonly title: string;
@@ -36,7 +37,7 @@ export function scenarioRun(
   seed: number,
   program?: StartedProgram,
 ): ScenarioRun {
-  const scenario = program ? forWorkload(read, program) : read;
+  const scenario = program ? forWorkload(read, { ...program, command: withoutHome(program.command) }) : read;
   if (scenario.program !== undefined && program === undefined)
     throw new Refusal(
       `“${scenario.title}” runs a program, and only built-in protocols can be compared, swept or graded. Use synod run or synod app`,
@@ -71,6 +72,7 @@ export function scenarioRun(
     remarks: scenario.remarks ?? [],
     ...(scenario.idleFaults && { idleFaults: scenario.idleFaults }),
     notes: runNotes(scenario.notes, header.script),
-    ...(scenario.comments && { comments: scenario.comments }),
+    // A challenge's comments are its author's, and would be saved with every attempt.
+    ...(scenario.comments && challenge === undefined && { comments: scenario.comments }),
   };
 }

@@ -1,9 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { homedir, hostname, release, totalmem, userInfo } from 'node:os';
 import type { AppInfo } from '#session/contract/contract.ts';
+import { editCommand, type RunJson } from '#session/files/public-file.ts';
 
 /** The length of the log's tail to include, in UTF-16 code units. */
 const LOG_LENGTH_MAX = 100_000;
+const PROSE_FIELDS = ['title', 'about'];
 
 /** Identifying details that must not appear in a report. */
 export interface UserIdentity {
@@ -39,6 +41,15 @@ function wholeWordPattern(name: string): RegExp {
   return new RegExp(`(?<![\\p{L}\\p{N}])${escaped}(?![\\p{L}\\p{N}])`, 'gu');
 }
 
+/** Leaves what is played unchanged, such as a value that equals the user's name, so that the run still replays. */
+function anonymousRun(text: string, identity: UserIdentity): RunJson {
+  const run = JSON.parse(text, (key, value: unknown) =>
+    typeof value === 'string' && PROSE_FIELDS.includes(key) ? anonymize(value, identity) : value,
+  ) as RunJson;
+  editCommand(run, (command) => anonymize(command, identity));
+  return run;
+}
+
 /** @param run the text of the run file, or the error that prevented serializing it */
 export async function reportText(
   info: AppInfo,
@@ -52,7 +63,7 @@ export async function reportText(
     synod: 'report',
     ...info,
     system: `${release()}, ${Math.round(totalmem() / 2 ** 30)} GB of memory`,
-    run: run instanceof Error ? clean(run.message) : (JSON.parse(run) as unknown),
+    run: run instanceof Error ? clean(run.message) : anonymousRun(run, identity),
     log: clean(log.slice(-LOG_LENGTH_MAX))
       .split('\n')
       .filter((line) => line !== ''),

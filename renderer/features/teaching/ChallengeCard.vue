@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { moveTexts } from '#cluster/commands/moves.ts';
+import { unsealText } from '#cluster/run-file/sealed-text.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import { TRACE_UNTIL } from '#protocols/kit/trace.ts';
 import { scoreText } from '#features/teaching/challenge/verdict.ts';
@@ -80,7 +81,7 @@ const verdict = computed(() => {
       'The file’s own commands reach the goal. Any that were added to a copy count as moves when it is graded.';
     return { title: 'Solved by the file’s commands', text };
   }
-  const { explanation = '' } = props.challenge;
+  const explanation = unsealText(props.challenge.explanation ?? '');
   return {
     title: `Solved, ${scoreText(moves, par.value)}`,
     text: flaw === null ? explanation : `The flaw: ${flaw} ${explanation}`,

@@ -62,6 +62,11 @@ export function commentOf(line: string): string {
   );
 }
 
+export function withoutComment(line: string): string {
+  const comment = [...line.matchAll(TOKEN)].at(-1)?.groups!.comment;
+  return comment === undefined ? line : line.slice(0, line.lastIndexOf(comment)).trimEnd();
+}
+
 export function withoutFullStop(words: Word[]): Word[] {
   const last = words.at(-1);
   if (last === undefined || last.key === '' || !last.text.endsWith('.')) return words;

@@ -57,7 +57,7 @@ export function entriesIn(written: ScenarioSource): ComparedEntry[] {
   return comparedListSchema.parse((written.given as Plain).compare);
 }
 
-function comparisonIn(written: ScenarioSource): ReadComparison {
+export function comparisonIn(written: ScenarioSource): ReadComparison {
   const { name, given, document, lines } = written;
   const refuse = (path: readonly PropertyKey[], message: string): never => {
     throw new ScenarioError(name, [{ line: lineOf(document, path, null, lines), field: fieldText(path), message }]);

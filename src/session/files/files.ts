@@ -27,6 +27,8 @@ import { askForPath, RUN_FILTER, type FileAccess, type FileFilter } from './file
 import { turn } from '#util/system/turn.ts';
 import { livePage, spoilerWarnings } from './live-page.ts';
 import type { DocumentOpener } from './document-readers.ts';
+import { publicFile } from './public-file.ts';
+import { isSameCommand } from '#util/home-folder.ts';
 
 /** Formats that share an extension need different default names. */
 const NAME_SUFFIXES: { readonly [format: string]: string } = {
@@ -104,9 +106,9 @@ export class Files {
     const saved = opened.type === 'run' ? programOf(opened.earlier.run.header) : null;
     // The early stages of a lab's test run without snapshots.
     const lab = launch && goLabOf(launch.command);
-    if (launch && lab && saved?.command === commandOf({ ...lab, takesSnapshots: false }))
+    if (launch && lab && saved && isSameCommand(saved.command, commandOf({ ...lab, takesSnapshots: false })))
       launch = { ...launch, command: saved.command };
-    if (launch !== undefined && opened.type !== 'program' && launch.command !== saved?.command)
+    if (launch !== undefined && opened.type !== 'program' && !(saved && isSameCommand(launch.command, saved.command)))
       throw new CommandError(`${basename(path)} does not run this program: omit --program`);
     if (opened.type === 'history') return this.onHistory(basename(path), opened.text);
     if (opened.type === 'feature') {
@@ -219,11 +221,9 @@ export class Files {
     const file = source ?? { name: `${fileName(title)}.synod`, text: await document.serialize(true), seed: null };
     const name = await this.#saveAs('Export', `${title || 'synod'} live`, PAGES, async () => {
       const template = await tasks.run('Preparing the page', ({ signal }) => this.#access.pageTemplate(signal));
-      return livePage(template, file, title);
+      return livePage(template, publicFile(file, session.header.challenge !== undefined), title);
     });
-    return name === null
-      ? null
-      : { name, warnings: spoilerWarnings(file, session.header, source ? [] : session.journal) };
+    return name === null ? null : { name, warnings: spoilerWarnings(session.header, source ? [] : session.journal) };
   }
 
   /** Returns a shell command that reproduces the run, with an inline scenario if flags are not enough. */

@@ -2,7 +2,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate/browser';
 import type { JournalEntry } from '#cluster/commands/commands.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
-import { isHiddenFlaw } from '#protocols/kit/mutants/hidden-flaw.ts';
+import { visibleText } from '#util/printable.ts';
 import { Refusal } from '#util/refusal.ts';
 import type { SourceFile } from '../run/run-start.ts';
 
@@ -12,7 +12,10 @@ const FILE_TAG = '<script type="text/plain" id="file">';
 /** Returns the page, in ASCII like its template. @throws Refusal if it would be too large */
 export function livePage(template: string, file: SourceFile, title: string): string {
   const packed = btoa(strFromU8(deflateSync(strToU8(JSON.stringify(file))), true));
-  const heading = `${title && `${title} – `}Synod`.replace(/[^\w ]/gu, (one) => `&#${one.codePointAt(0)};`);
+  const heading = `${title && `${visibleText(title)} – `}Synod`.replace(
+    /[^\w ]/gu,
+    (one) => `&#${one.codePointAt(0)};`,
+  );
   const page = template.replace('<title>Synod', `<title>${heading}`).replace(FILE_TAG, FILE_TAG + packed);
   if (page.length <= PAGE_BYTES_MAX) return page;
   throw new Refusal(
@@ -25,15 +28,9 @@ export function unpackFile(packed: string): SourceFile {
   return JSON.parse(strFromU8(inflateSync(strToU8(atob(packed), true)))) as SourceFile;
 }
 
-/** Warns of what a challenge's page would give away. */
-export function spoilerWarnings(
-  { name, text }: SourceFile,
-  { challenge, mutant }: RunHeader,
-  journal: readonly JournalEntry[],
-): string[] {
-  if (challenge === undefined) return [];
-  if (journal.some(({ scripted }) => scripted === undefined))
-    return ['The page shows the moves of this run. To hand out the challenge alone, export its own file.'];
-  if (!isHiddenFlaw(mutant) || text.includes(mutant!)) return [];
-  return [`${name} names the hidden flaw, and the page contains the file. Write "mutant: ${mutant}" in it instead.`];
+/** Warns if a page is made of an attempt at a challenge, where the challenge itself may have been meant. */
+export function spoilerWarnings({ challenge }: RunHeader, journal: readonly JournalEntry[]): string[] {
+  return challenge !== undefined && journal.some(({ scripted }) => scripted === undefined)
+    ? ['The page shows the moves of this run. To hand out the challenge alone, export its own file.']
+    : [];
 }

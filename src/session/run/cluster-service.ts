@@ -26,6 +26,7 @@ import { TaskCancelledError, Tasks } from '../tasks.ts';
 import type { SystemFailure } from '#util/system-failure.ts';
 import { turn } from '#util/system/turn.ts';
 import type { Send } from '../contract/channels.ts';
+import { isSameCommand } from '#util/home-folder.ts';
 
 export interface ServiceOptions {
   readonly engine: Engine;
@@ -85,7 +86,7 @@ export class ClusterService {
     return this.#enqueue(async () => {
       const { title, header, headStart = 0, expected = null, launch } = start;
       const program = programOf(header);
-      if (program?.command !== launch?.command) throw new CommandError(NO_CONSENT);
+      if (!isSameCommand(program?.command ?? '', launch?.command ?? '')) throw new CommandError(NO_CONSENT);
       if (this.atRisk) await this.#confirmDiscard();
       const { paused = false, speed = 1 } = program?.mode === 'wall-clock' ? {} : start;
       const playback = { playing: !paused, speed };

@@ -4,7 +4,7 @@ import { logGroups } from '#view/text/log.ts';
 import { formatNames } from '#view/exports/formats.ts';
 import { writeRun } from '#view/exports/write-run.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
-import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { endingOf } from '#session/terminal/run/conclude.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
 import { savedRunText } from '#session/terminal/run/save.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
@@ -25,7 +25,7 @@ export async function play(text: string, write: (text: string) => void = ignore)
   const listener = { events: report.events.bind(report), problem: ignore };
   const { signal } = new AbortController();
   const driven = await driveInline({ header, until: until!, speed: 'max', signal, listener });
-  conclude(report, endingOf(report, driven, {}));
+  report.end(endingOf(report, driven, { requireRecovery: false }));
   if (report.broken || driven.run.journal.some(({ refused }) => refused)) throw new Error(`${title} ends early`);
   return { events: driven.end.seq, saved: savedRunText(driven, scenario, new DigestWatch()) };
 }

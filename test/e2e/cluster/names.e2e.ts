@@ -72,6 +72,5 @@ notes:
     document.body.textContent,
     ...Array.from(document.querySelectorAll('[title]'), (one) => one.getAttribute('title')),
   ]);
-  await page.screenshot({ path: '/tmp/scratch-leak/shot.png' });
   expect(shown.join('\n').match(/.{0,30}(?![\t\n])[\p{Cc}\p{Bidi_Control}]/gu)).toBeNull();
 });

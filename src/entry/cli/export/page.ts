@@ -17,15 +17,19 @@ import { isHandCommand } from '#cluster/commands/commands.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { DocumentStart } from '#session/files/document-readers.ts';
 import { features } from '../features.ts';
+import { publicFile } from '#session/files/public-file.ts';
+
+type TriedFile = DocumentStart & { readonly isChallenge?: boolean };
 
 /** @throws Refusal if the page could not open the file; WriteError */
 export async function exportPage({ file, cluster, out, overwrite }: PageOptions): Promise<number> {
   const source = file === null ? null : await sourceOf(file, cluster);
-  const { title, remarks } = source === null ? { title: '', remarks: [] } : await tryOut(source);
+  const { title, remarks, isChallenge }: TriedFile = source ? await tryOut(source) : { title: '', remarks: [] };
   if (out !== null) await checkOutput(out);
   printWarnings(remarks);
   const template = await readPageTemplate();
-  await saveDocument({ out, overwrite }, source === null ? template : livePage(template, source, title), 'export');
+  const page = source === null ? template : livePage(template, publicFile(source, isChallenge === true), title);
+  await saveDocument({ out, overwrite }, page, 'export');
   return EXIT_OK;
 }
 
@@ -36,7 +40,7 @@ async function sourceOf(file: string, cluster: string | null): Promise<SourceFil
 }
 
 /** Opens the file as the page will, so that the teacher learns of a mistake before the class does. */
-async function tryOut(source: SourceFile): Promise<DocumentStart> {
+async function tryOut(source: SourceFile): Promise<TriedFile> {
   const { name } = source;
   const readers = await Promise.all(features.flatMap(({ loadReader }) => loadReader?.() ?? []));
   const opened = parseSource(readers, source);
@@ -48,7 +52,11 @@ async function tryOut(source: SourceFile): Promise<DocumentStart> {
   if (opened.type === 'feature') return opened.start;
   if (opened.type === 'scenario') {
     const { title, remarks = [], header } = opened.start;
-    return { title, remarks: [...remarks, ...traceWarnings(header, name), ...spoilerWarnings(source, header, [])] };
+    return {
+      title,
+      remarks: [...remarks, ...traceWarnings(header, name)],
+      isChallenge: header.challenge !== undefined,
+    };
   }
   const { title, run, end, judge } = opened.earlier;
   const cluster = new InlineCluster(run.header);
@@ -56,7 +64,7 @@ async function tryOut(source: SourceFile): Promise<DocumentStart> {
   const { seq, digest, marks } = cluster.scheduler.log;
   const { readOnly } = judge({ seq, at: cluster.now, digest, marks, divergence });
   if (readOnly !== '') throw new UsageError(`${name} cannot be exported. ${readOnly}`);
-  return { title, remarks: spoilerWarnings(source, run.header, run.journal) };
+  return { title, remarks: spoilerWarnings(run.header, run.journal), isChallenge: run.header.challenge !== undefined };
 }
 
 function traceWarnings(header: RunHeader, name: string): string[] {

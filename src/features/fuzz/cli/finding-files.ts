@@ -10,6 +10,7 @@ import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { systemCode, systemFault } from '#util/system/system-errors.ts';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import { saveFinding } from '#session/terminal/files/result-files.ts';
+import { withoutHome } from '#util/home-folder.ts';
 
 export const TEMPORARY = Symbol('a new temporary folder');
 
@@ -121,6 +122,6 @@ function savedIn(folder: string, scenario: string, cwd: string): string {
   if (typeof command !== 'string') return scenario;
   const path = relative(cwd, folder);
   const isInside = !isAbsolute(path) && path.split(sep)[0] !== '..';
-  document.set('program', anchorPaths(command, cwd, undefined, isInside ? folder : undefined));
+  document.set('program', withoutHome(anchorPaths(command, cwd, undefined, isInside ? folder : undefined)));
   return document.toString({ lineWidth: 0 });
 }

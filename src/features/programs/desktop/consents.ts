@@ -10,6 +10,7 @@ import type { KnownProgram } from '../window/contract.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { saveText } from '#util/system/write-file.ts';
 import { fingerprintOf } from './fingerprint.ts';
+import { isSameCommand } from '#util/home-folder.ts';
 
 const REMEMBERED_MAX = 30;
 const SCENARIOS_MAX = 100;
@@ -54,7 +55,7 @@ export class Consents {
   }
 
   find({ command, cwd }: AllowedLaunch): Consent | undefined {
-    return this.#all.find((one) => one.command === command && one.folder === cwd);
+    return this.#all.find((one) => isSameCommand(one.command, command) && one.folder === cwd);
   }
 
   async requestFor(launch: AllowedLaunch, scenario?: string): Promise<ConsentRequest> {

@@ -9,6 +9,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { anchorPaths, filesNamedBy } from '../processes/shell-command.ts';
+import { pathWithHome } from '#util/home-folder.ts';
 
 const ENTRIES_MAX = 5000;
 /** Once this much has been read, a file's size and times stand for its contents. */
@@ -29,7 +30,7 @@ const PACKAGE_FOLDERS = new Set(['node_modules', '.venv', 'venv', 'target']);
 export async function fingerprintOf({ command, cwd }: AllowedLaunch, consentFile: string): Promise<string | null> {
   const lab = goLabOf(command);
   const named = lab
-    ? [resolve(cwd, lab.folder)]
+    ? [resolve(cwd, pathWithHome(lab.folder))]
     : [...filesNamedBy(command, cwd), ...filesNamedBy(anchorPaths(command, cwd).replaceAll('=', ' '), cwd)];
   const installed = (process.env.PATH ?? '').split(delimiter);
   // A lab imports the packages beside its folder.

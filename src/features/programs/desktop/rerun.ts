@@ -4,6 +4,7 @@ import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { rerunScript } from '#scenario/writing/rerun-script.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
+import { withoutHome } from '#util/home-folder.ts';
 
 /** @throws CommandError if the program has changed its workload, so that the run's requests no longer fit it */
 export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written): RunHeader {
@@ -17,7 +18,8 @@ export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written):
   const script = rerunScript(run, written).filter(
     ({ command }) => command.type !== 'packet' || traits.mode === 'lock-step',
   );
-  return { ...header, config: { ...program, ...traits }, ...(script.length > 0 && { script }) };
+  const config = { ...program, ...traits, command: withoutHome(program.command) };
+  return { ...header, config, ...(script.length > 0 && { script }) };
 }
 
 /** A finding's title names its violation, which the edited program may no longer have. */

@@ -27,6 +27,7 @@ import { splitInstants } from '#scenario/writing/rerun-script.ts';
 import { momentText } from '#util/format.ts';
 import { StartFailure } from '../processes/probe.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';
+import { isSameCommand } from '#util/home-folder.ts';
 
 type StartChoices = Omit<ProgramOutput<'program:start'>, 'id'>;
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
@@ -217,7 +218,7 @@ ${scenario.text}`);
     const { path } = service.document;
     const beside = path === null ? null : dirname(path);
     const besideFile = beside !== null && this.consents.find({ command, cwd: beside });
-    const known = besideFile || this.consents.list().find((one) => one.command === command);
+    const known = besideFile || this.consents.list().find((one) => isSameCommand(one.command, command));
     const cwd = known?.folder ?? (beside && likelyFolder(command, beside)) ?? (await dialogs.folder());
     return orCancel(cwd === null ? null : await this.#askConsent({ command, cwd }, !besideFile));
   }

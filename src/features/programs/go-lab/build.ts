@@ -12,6 +12,7 @@ import { labOverlay, MAIN_PACKAGE, moduleFileOf, moduleOverlay, usesCrypto, type
 import { runtimeOverlay } from './runtime.ts';
 import { findGo, runGo, type Toolchain } from './toolchain.ts';
 import { computerFailure, failureCodeIn, failureWithCode } from '#util/system/computer-failures.ts';
+import { pathWithHome } from '#util/home-folder.ts';
 
 /** A first build compiles about this many packages. */
 const PACKAGES = 75;
@@ -52,7 +53,7 @@ export async function buildGoLab(lab: GoLab, options: BuildOptions): Promise<voi
 }
 
 async function buildInCache(lab: GoLab, options: BuildOptions): Promise<void> {
-  const layout = layoutOf(resolve(options.cwd, lab.folder));
+  const layout = layoutOf(resolve(options.cwd, pathWithHome(lab.folder)));
   const go = await findGo({ cwd: layout.root, signal: options.signal });
   const executable = executableOf(lab, options.cwd);
   await makeFolder(dirname(executable));

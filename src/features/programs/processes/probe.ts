@@ -15,6 +15,7 @@ import { startAdvice } from './start-advice.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
 import { traitsOf } from '#protocols/program/traits.ts';
 import { storageFailure } from '#util/system/computer-failures.ts';
+import { withoutHome } from '#util/home-folder.ts';
 
 const POLL_MS = 5;
 
@@ -84,6 +85,6 @@ async function buildIfLab(options: ProbeOptions): Promise<void> {
   try {
     if (lab !== null) await buildGoLab(lab, options);
   } catch (error) {
-    throw error instanceof Refusal ? new StartFailure(options.command, { error: error.message }) : error;
+    throw error instanceof Refusal ? new StartFailure(options.command, { error: withoutHome(error.message) }) : error;
   }
 }

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { findProgram } from './windows-program.ts';
+import { pathWithHome } from '#util/home-folder.ts';
 
 /** An operator, or a word with its quotes. */
 const TOKEN = /[;&|<>()\n]+|(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|<>()'"\\])+/g;
@@ -98,7 +99,9 @@ function quoted(path: string, windows: boolean): string {
 
 export function filesNamedBy(command: string, cwd: string, windows = process.platform === 'win32'): string[] {
   const tokens: string[] = command.match(windows ? WINDOWS_TOKEN : TOKEN) ?? [];
-  return tokens.map((token) => resolve(cwd, windows ? token.replaceAll('"', '') : unquote(token))).filter(existsSync);
+  return tokens
+    .map((token) => resolve(cwd, pathWithHome(windows ? token.replaceAll('"', '') : unquote(token))))
+    .filter(existsSync);
 }
 
 /** Whether the command is a single program with arguments, which the shell can `exec`. */

@@ -22,7 +22,7 @@ import type { SystemFailure } from '#util/system-failure.ts';
 import { computerFailure, failureCodeIn } from '#util/system/computer-failures.ts';
 import { memoryFailure, MemoryKills, UNKNOWN_KILLER } from '#util/system/memory-kills.ts';
 import { checkRoom } from '#cluster/threads/storage/check-room.ts';
-import { pathRemover } from './private-paths.ts';
+import { outputWithoutPaths, pathRemover } from './private-paths.ts';
 
 const MIB = 2 ** 20;
 const LINE_LENGTH_MAX = 4 * MIB;
@@ -169,7 +169,7 @@ export class SupervisedProcess {
       if (line.length > LINE_LENGTH_MAX) return this.kill(longLineText(LINE_LENGTH_MAX));
       this.mode ??= modeOf(line);
       if (!this.admits(line)) return this.kill(FLOODED);
-      this.pending().stdout.push(line);
+      this.pending().stdout.push(outputWithoutPaths(line, this.withoutPaths));
     }
     if (this.stdout.unfinished.length > LINE_LENGTH_MAX) this.kill(longLineText(LINE_LENGTH_MAX));
   }

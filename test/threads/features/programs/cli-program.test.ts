@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { outDir, root } from '#build/setup/paths.mjs';
 import { LINUX, POSIX } from '#test/support/system.ts';
@@ -51,6 +51,21 @@ test.runIf(POSIX)('a wall-clock run is recorded until Ctrl+C, and replays to the
   expect([live.code, again.code]).toEqual([0, 0]);
   for (const line of ['why a.synod --slot 1', 'explore --from a.synod'])
     expect(await synod(line)).toMatchObject({ code: 2, err: expect.stringContaining('cannot be copied') });
+});
+
+test('a saved run and a finding hold the home folder as ~, and still start the program', SLOW, async () => {
+  const env = { ...options.env, HOME: folder, USERPROFILE: folder };
+  const atHome = (line: string, program: string) =>
+    ended(spawn(process.execPath, [cli, ...line.split(' '), '--program', program], { cwd: folder, env }));
+  const program = `node "${join(folder, 'my', 'node.mjs')}" lock-step`;
+  expect(await atHome('run --nodes 1 --until 1 --out home.synod', program)).toMatchObject({ code: 0 });
+  expect(await atHome('fuzz --runs 3 --out home-found', `${program} stale`)).toMatchObject({ code: 6 });
+  const files = ['home.synod', ...readdirSync(join(folder, 'home-found')).map((name) => `home-found/${name}`)];
+  const texts = files.map((name) => readFileSync(join(folder, name), 'utf8'));
+  expect(texts.length).toBeGreaterThan(2);
+  expect(texts.filter((text) => text.includes(basename(folder)))).toEqual([]);
+  const { command } = JSON.parse(texts[0]!).header.config;
+  expect(await atHome('run --nodes 1 --until 1', command)).toMatchObject({ code: 0 });
 });
 
 test.each([

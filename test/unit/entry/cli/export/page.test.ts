@@ -33,13 +33,10 @@ it('a page over 7 MB is refused', () => {
   expect(() => livePage(TEMPLATE.padEnd(6_999_000), file, '')).toThrow('long.synod is too large');
 });
 
-it('a challenge that names its hidden flaw, or holds moves, gets a warning', () => {
+it('a page of an attempt that holds moves gets a warning', () => {
   const { header } = pastedRun(storyText('find-the-flaw'));
-  const spoilers = (mutant: string, ...journal: object[]) =>
-    spoilerWarnings({ name: 'a.yaml', text: `mutant: ${mutant}`, seed: null }, header, journal as never).join();
-  expect(spoilers(header.mutant!, { scripted: 0 })).toBe('');
-  expect(spoilers('votes-lost')).toContain(`Write "mutant: ${header.mutant}"`);
-  expect(spoilers(header.mutant!, {})).toContain('shows the moves');
+  expect(spoilerWarnings(header, [{ scripted: 0 }] as never)).toEqual([]);
+  expect(spoilerWarnings(header, [{}] as never).join()).toContain('shows the moves');
 });
 
 it.each([

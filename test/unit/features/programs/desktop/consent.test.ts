@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { startFirstRun } from '#electron/main/launch/first-run.ts';
 import { handleRequest } from '#entry/window/handle-request.ts';
 import { readOptions } from '#electron/main/launch/options.ts';
@@ -137,6 +137,20 @@ test('a consent of 1.4.0 is still listed, and asks again', async () => {
   write('data/programs.json', JSON.stringify([known]));
   const { consents, consent, probe } = await launch(scenario('a.yaml'));
   expect([consents.list(), consent.mock.calls.length, probe.mock.calls]).toEqual([[known], 1, []]);
+});
+
+test('a run that holds the home folder as ~ opens and reruns with its owner’s program', async () => {
+  vi.stubEnv('HOME', folder).stubEnv('USERPROFILE', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const command = `python3 ${folder}/node.py`;
+  const first = await launch(scenario('a.yaml'), '--program', command);
+  await first.files.save(true);
+  const path = join(folder, 'run.synod');
+  expect(JSON.parse(readFileSync(path, 'utf8')).header.config.command).toBe('python3 ~/node.py');
+  expect((await launch(path, '--program', command)).header.config).toEqual(first.header.config);
+  const later = await launch(path);
+  later.consent.mockResolvedValue('run');
+  expect((await later.programs.rerun()).header.config).toEqual(first.header.config);
 });
 
 test('no request from the page can supply a command line', async () => {
