@@ -50,14 +50,13 @@ test('a direction control in a value, a title or a note is shown, and reverses n
     file,
     String.raw`synod: 1
 title: "One\u202Etwo"
-about: "A bell\u0007, שלום and 👩‍👩‍👧"
 protocol: paxos
 nodes: 3
 seed: 1
 commands:
   - { at: 1 s, type: propose, node: n1, value: "a\u202Eb" }
 notes:
-  - { at: 9 s, text: "A note\u2067 with an isolate" }
+  - { at: 8 s, text: "A note\u2067 with a bell\u0007, שלום and 👩‍👩‍👧" }
 `,
   );
   await person.begin({ seed: 1 });
