@@ -141,9 +141,15 @@ export const useLinearizability = defineStore('linearizability', () => {
       since: shown.value ? head : null,
       states: states.value,
     };
-    const answer = await bridge
-      .request('history:linearize', argument)
-      .catch((): IpcResult<Linearization> => ({ ok: false, error: '' }));
+    const ask = (since: number | null) =>
+      bridge
+        .request('history:linearize', { ...argument, since })
+        .catch((): IpcResult<Linearization> => ({ ok: false, error: '' }));
+    let answer = await ask(argument.since);
+    while (mine === turn && answer.ok && answer.value.hasMore) {
+      receiveCalls(answer.value);
+      answer = await ask(head);
+    }
     if (mine !== turn) return;
     asking = false;
     if (answer.ok) applyResult(answer.value, argument.since !== null);
@@ -157,13 +163,17 @@ export const useLinearizability = defineStore('linearizability', () => {
     }
   }
 
+  function receiveCalls(told: Linearization): void {
+    for (const { index, call } of told.calls) calls[index] = call;
+    faults = told.faults;
+    head = told.head;
+  }
+
   function applyResult(told: Linearization, whole: boolean): void {
     const { seq, checked, verdict, answered, guarantee } = told;
     judged.value = { seq, checked, verdict, answered, guarantee, isProgram: run.program !== null };
     if (whole) {
-      for (const { index, call } of told.calls) calls[index] = call;
-      faults = told.faults;
-      head = told.head;
+      receiveCalls(told);
       picture.value = markRaw(layOut({ calls }, faults, told.at));
     }
     timeline.incident = told.incident ?? null;

@@ -102,7 +102,7 @@ const summary = computed(() =>
   summaryText(props.judged, props.history().calls, why.value === '' ? null : partial.value),
 );
 const placeOfPointed = computed(() =>
-  pointed.value === null ? null : (order.value?.positions.get(pointed.value.index) ?? null),
+  pointed.value === null ? null : (order.value?.positions[pointed.value.index] ?? null),
 );
 const misfit = computed(() =>
   partial.value !== null && pointed.value?.index === partial.value.blocked ? misfitText(partial.value) : '',

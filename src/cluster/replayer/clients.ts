@@ -16,6 +16,8 @@ import { momentText, timeText } from '#util/format.ts';
 
 /** Only the earliest fault events are kept. */
 const FAULTS_MAX = 10_000;
+/** The most operations in one reply. Receiving more would stall the window. */
+export const PIECE_CALLS = 20_000;
 
 export interface LinearizeQuery {
   /** Check the run's first `seq` events. */
@@ -31,6 +33,8 @@ export class ClientHistoryChecker {
   #faults: FaultEvent[] = [];
   /** The known violation. It is reused, because extending a non-linearizable history cannot repair it. */
   #violation: { readonly seq: number; readonly verdict: LinearizabilityVerdict } | null = null;
+  /** The last order that was found, for the further pieces of the same history. */
+  #order: { readonly seq: number; readonly verdict: LinearizabilityVerdict } | null = null;
   readonly #trail: Trail | null;
   #wrongReply: Incident | null = null;
 
@@ -48,6 +52,7 @@ export class ClientHistoryChecker {
 
   forget(seq: number): void {
     this.#recorder.forget(seq);
+    this.#order = null;
     this.#trail?.forget(seq);
     this.#faults = this.#faults.filter((event) => event.seq < seq);
     if (this.#violation !== null && this.#violation.seq > seq) this.#violation = this.#wrongReply = null;
@@ -61,7 +66,10 @@ export class ClientHistoryChecker {
   *linearize(run: number, head: RunPlace, { seq, since, states }: LinearizeQuery): Generator<number, Linearization> {
     const now = historyBefore(this.#recorder.history(), head.seq);
     const history = historyBefore(now, seq);
-    const changed = since === null ? [] : this.#recorder.since(since).filter(({ call }) => call.invoked < head.seq);
+    const due = since === null ? [] : this.#recorder.since(since).filter(({ call }) => call.invoked < head.seq);
+    // Earlier operations that have returned since do not count, so that each piece makes progress.
+    const next = due.filter(({ call }) => call.invoked >= since!)[PIECE_CALLS]?.call.invoked;
+    const changed = next === undefined ? due : due.filter(({ call }) => call.invoked < next);
     const faults =
       since === null
         ? []
@@ -82,8 +90,9 @@ export class ClientHistoryChecker {
       checked: answered.invoked,
       verdict,
       answered,
-      head: head.seq,
+      head: next ?? head.seq,
       at: head.at,
+      ...(next !== undefined && { hasMore: true }),
       calls,
       faults,
       ...(history.guarantee && { guarantee: history.guarantee }),
@@ -92,6 +101,7 @@ export class ClientHistoryChecker {
   }
 
   #known(seq: number): LinearizabilityVerdict | null {
+    if (this.#order?.seq === seq) return this.#order.verdict;
     return this.#violation !== null && this.#violation.seq <= seq ? this.#violation.verdict : null;
   }
 
@@ -105,6 +115,7 @@ export class ClientHistoryChecker {
       if (step.done !== true) yield 0;
       else {
         if (step.value.type === 'violation') this.#violation = { seq, verdict: step.value };
+        if (step.value.type === 'linearizable') this.#order = { seq, verdict: step.value };
         return step.value;
       }
     }

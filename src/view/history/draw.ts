@@ -170,7 +170,7 @@ function barShapes(drawn: HistoryDrawing, bar: Bar, y: number, height: number): 
   if (width < 4) return [{ type: 'rect', ...box, fill: look.stroke, opacity: aside ? 0.3 : 0.75 }];
   const edge = { stroke: look.stroke, strokeWidth: blocked || drawn.pointed === bar.index ? 2 : 1 };
   shapes.push({ type: 'rect', ...box, fill: look.fill, ...edge, opacity, ...(bar.open && { dash: 3 }) });
-  const place = order?.positions.get(bar.index);
+  const place = order?.positions[bar.index];
   const taken = place === undefined ? bar.to : order!.places[place]!;
   // An unanswered operation may take effect at any later time, so a dashed line extends its bar.
   if (bar.open) {

@@ -40,8 +40,8 @@ export interface PlacedOrder {
   readonly calls: readonly number[];
   /** The positions at which the operations take effect, in ascending order. */
   readonly places: readonly number[];
-  /** Maps an index in the history to its index in `calls`. */
-  readonly positions: ReadonlyMap<number, number>;
+  /** By index in the history: the index in `calls`, if it is there. */
+  readonly positions: readonly (number | undefined)[];
 }
 
 const FAULT_ROWS_MAX = 3;
@@ -68,15 +68,17 @@ export function layOut(
     calls.reduce((end, call) => Math.max(end, endOf(call) ?? placeOf(call)), timed ? until : 0) + (timed ? 0 : 1);
   const crashes = crashesOf(shown);
   const lanes: { client: string; first: boolean; end: number; open: boolean; bars: Bar[] }[] = [];
-  const bars: Bar[] = [];
+  // Filled beforehand, because an array that is written out of order becomes a slow dictionary.
+  const bars = calls.map(() => null) as unknown as Bar[];
   for (const client of clientsOf(calls)) {
     const first = lanes.length;
     // Note when each session began: a program's client starts a new session when it gives up on an operation, so the
     // abandoned operation's bar ends there.
-    const begun = new Map(client.calls.toReversed().map(({ call }) => [call.session, placeOf(call)]));
+    const begun = new Map<number, number>();
+    for (const { call } of client.calls) if (!begun.has(call.session)) begun.set(call.session, placeOf(call));
     for (const { call, index } of client.calls) {
       const from = placeOf(call);
-      const crash = crashes.get(client.name)?.find((at) => at >= from) ?? to;
+      const crash = call.result === null ? (crashes.get(client.name)?.find((at) => at >= from) ?? to) : to;
       const end = Math.max(
         from,
         endOf(call) ?? Math.min(crash, begun.get(call.session + SESSIONS_PER_INCARNATION) ?? to),
@@ -91,7 +93,8 @@ export function layOut(
       const bar = { index, call, lane, from, to: end, open: call.result === null };
       bars[index] = bar;
       lanes[lane]!.bars.push(bar);
-      Object.assign(lanes[lane]!, { end, open: bar.open });
+      lanes[lane]!.end = end;
+      lanes[lane]!.open = bar.open;
     }
   }
   const from = timed ? 0 : Math.max(0, bars.reduce((least, bar) => Math.min(least, bar.from), Infinity) - 1);
@@ -118,17 +121,21 @@ export function firstFrom(bars: readonly Bar[], place: number): number {
 
 /**
  * Chooses a linearization point for each operation: within its bar, in the given order, and as far from those bounds as
- * possible.
+ * possible. The point of a stale read that the history allows lies before its bar.
  */
 export function placeOrder({ bars, to }: HistoryPicture, calls: readonly number[]): PlacedOrder {
   const earliest: number[] = [];
-  const latest: number[] = [];
-  let place = 0;
-  for (const index of calls) earliest.push((place = Math.max(place, bars[index]!.from)));
-  place = to;
+  const latest = calls.map(() => to);
+  let place = to;
   for (let i = calls.length - 1; i >= 0; i--) {
     const bar = bars[calls[i]!]!;
-    latest[i] = Math.max(earliest[i]!, (place = Math.min(place, bar.open ? to : bar.to)));
+    latest[i] = place = Math.min(place, bar.open ? to : bar.to);
+  }
+  place = 0;
+  for (let i = 0; i < calls.length; i++) {
+    const { from, call } = bars[calls[i]!]!;
+    earliest.push((place = Math.max(place, call.isLocal ? Math.min(from, latest[i]!) : from)));
+    latest[i] = Math.max(place, latest[i]!);
   }
   const places: number[] = [];
   for (let i = 0; i < calls.length;) {
@@ -143,7 +150,9 @@ export function placeOrder({ bars, to }: HistoryPicture, calls: readonly number[
     }
     i = end;
   }
-  return { calls, places, positions: new Map(calls.map((index, position) => [index, position])) };
+  const positions = bars.map((): number | undefined => undefined);
+  for (let i = 0; i < calls.length; i++) positions[calls[i]!] = i;
+  return { calls, places, positions };
 }
 
 function laneFor(

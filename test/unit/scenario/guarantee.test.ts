@@ -98,11 +98,15 @@ commands:
   - { at: 14 s, type: restart, node: n2 }
 until: 20 s`);
 
-  it.each([1, 2, 3])('seed %i passes under partitions and crashes, and fails if servers answer anyhow', SLOW, (seed) => {
-    const judge = judged(stormy(LIKE, seed));
-    expect([judge.verdict().verdict, judge.linearizability().verdict]).toEqual(['linearizable', 'violation']);
-    expect(judged(stormy(CARELESS, seed)).verdict().verdict).toBe('violation');
-  });
+  it.each([1, 2, 3])(
+    'seed %i passes under partitions and crashes, and fails if servers answer anyhow',
+    SLOW,
+    (seed) => {
+      const judge = judged(stormy(LIKE, seed));
+      expect([judge.verdict().verdict, judge.linearizability().verdict]).toEqual(['linearizable', 'violation']);
+      expect(judged(stormy(CARELESS, seed)).verdict().verdict).toBe('violation');
+    },
+  );
 });
 
 it('without like, a local read must be linearizable', () => {

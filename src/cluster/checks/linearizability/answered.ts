@@ -45,10 +45,15 @@ export interface ProgramVerdict {
 
 export function countAnswers(calls: readonly Call[]): AnswerCounts {
   const invoked = calls.length;
-  const failed = calls.filter(tookNoEffect).length;
-  const results = calls.flatMap((call) => (tookNoEffect(call) ? [] : (call.result ?? [])));
-  const answered = results.length;
-  const succeeded = results.filter((one) => !failedToSwap(one) && (one.type !== 'value' || one.value !== null)).length;
+  let [failed, answered, succeeded] = [0, 0, 0];
+  for (const call of calls) {
+    const { result } = call;
+    if (tookNoEffect(call)) failed++;
+    else if (result !== null) {
+      answered++;
+      if (!failedToSwap(result) && (result.type !== 'value' || result.value !== null)) succeeded++;
+    }
+  }
   return {
     invoked,
     answered,

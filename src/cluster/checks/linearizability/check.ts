@@ -149,7 +149,9 @@ function* searchSteps(
   const { model: name = meant, statesMax = STATES_DEFAULT, bytesMax = Infinity, late = () => false } = options;
   const unknown = calls.find(({ operation }) => !operationsOf[name].includes(operation.type));
   if (unknown !== undefined) throw new ModelError(name, unknown);
+  yield;
   const { model, parts } = partsOf(calls, { ...options, model: name });
+  yield;
   return yield* checkAgainst(model, calls, parts, slots ?? [], { states: statesMax, bytes: bytesMax, late });
 }
 
@@ -187,6 +189,7 @@ function* checkAgainst(
   parts.sort((a, b) => a.calls.length - b.calls.length);
   const hopeless = model.grows ? undefined : parts.find((part) => isHopeless(part.calls.map((index) => calls[index]!)));
   for (const part of hopeless === undefined ? parts : [hopeless]) {
+    yield;
     const search = new OrderSearch(
       model,
       part.calls.map((index) => calls[index]!),

@@ -15,6 +15,8 @@ export interface Linearization {
   /** `calls` and `faults` are as of `head` events, at virtual time `at` (µs). */
   readonly head: number;
   readonly at: number;
+  /** The run goes on after `head`, which ends a piece of a long history. Ask again since `head`. */
+  readonly hasMore?: true;
   /** Only operations that changed since the requested event, with their indices in the history. */
   readonly calls: readonly { readonly index: number; readonly call: Call }[];
   readonly faults: readonly FaultSpan[];

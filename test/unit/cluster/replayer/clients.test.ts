@@ -2,11 +2,12 @@ import { expect, test } from 'vitest';
 import { historyOf } from '#cluster/checks/linearizability/history.ts';
 import type { Linearization } from '#cluster/checks/linearizability/linearization.ts';
 import { Replayer } from '#cluster/replayer/replayer.ts';
-import type { LinearizeQuery } from '#cluster/replayer/clients.ts';
+import { PIECE_CALLS, type LinearizeQuery, ClientHistoryChecker } from '#cluster/replayer/clients.ts';
 import { InlineCluster } from '#cluster/inline/inline.ts';
 import { finish } from '#cluster/inline/replay.ts';
 import { protocolOf } from '#protocols/kits.ts';
 import { libraryText } from '#scenario/library.ts';
+import type { RunEvent } from '#cluster/events/events.ts';
 import { eventsOf } from '#test/support/events.ts';
 import { runOf } from '#test/support/scenarios.ts';
 
@@ -74,4 +75,21 @@ test('a run loaded at an earlier moment has the client history up to there', () 
 test('linearize rejects a moment that has not been executed', () => {
   const { ask, end } = loadScenario('stale-read');
   expect(() => ask({ seq: end.seq + 1 })).toThrow('has not been compared yet');
+});
+
+test('a long history is judged whole, and its operations come in pieces', () => {
+  const checker = new ClientHistoryChecker(runOf(libraryText('stale-read')).header);
+  const count = PIECE_CALLS + 2;
+  for (let sequence = 0; sequence < count; sequence++) {
+    const [call, seq] = [{ node: 16, session: 1, sequence, at: sequence }, 2 * sequence];
+    checker.take({ type: 'invoke', seq, operation: '{"type":"get","key":"x"}', ...call } as RunEvent);
+    checker.take({ type: 'return', seq: seq + 1, result: '{"type":"value","value":null}', ...call } as RunEvent);
+  }
+  const end = { at: count, seq: 2 * count };
+  const ask = (since: number) => finish(checker.linearize(1, end, { seq: end.seq, since, states: 1 }));
+  const first = ask(0);
+  const second = ask(first.head);
+  expect([first.checked, first.verdict.type, first.hasMore]).toEqual([count, 'linearizable', true]);
+  expect([second.head, second.hasMore]).toEqual([end.seq, undefined]);
+  expect([...first.calls, ...second.calls].map(({ index }) => index)).toEqual([...Array(count).keys()]);
 });
