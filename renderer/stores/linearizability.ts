@@ -146,7 +146,8 @@ export const useLinearizability = defineStore('linearizability', () => {
         .request('history:linearize', { ...argument, since })
         .catch((): IpcResult<Linearization> => ({ ok: false, error: '' }));
     let answer = await ask(argument.since);
-    while (mine === turn && answer.ok && answer.value.hasMore) {
+    while (answer.ok && answer.value.hasMore) {
+      if (mine !== turn) return;
       receiveCalls(answer.value);
       answer = await ask(head);
     }

@@ -25,6 +25,32 @@ test('a stale read is reported as not linearizable, and Enter seeks to it @slow'
   await expect(panel(person).getByRole('status').first()).toHaveText('Not linearizable');
 });
 
+test('a run like ZooKeeper is judged by what ZooKeeper promises @slow', async ({ person, folder }) => {
+  const { app, page } = person;
+  const operate = (at: string, node: string, operation: string, server: string): string =>
+    `{ at: ${at}, type: request, node: ${node}, request: { type: operate, operation: ${operation}, server: ${server} } }`;
+  const commands = [
+    operate('5 s', 'c1', 'put x = red', 'n3'),
+    '{ at: 6 s, type: link, from: n3, to: n1, settings: { latency: 5 s } }',
+    operate('7 s', 'c1', 'put x = blue', 'n3'),
+    operate('10 s', 'c2', 'get x', 'n1'),
+  ];
+  const cluster = 'like: zookeeper, nodes: 3, clients: 2, seed: 1, network: { latency: 400 ms }';
+  const file = join(folder, 'lag.yaml');
+  writeFileSync(
+    file,
+    `{ synod: 1, title: Lag, ${cluster}, config: { load: { sessions: 0 } }, commands: [${commands}] }`,
+  );
+  await person.begin({ seed: 1 });
+  await app.chooseFile(file);
+  await page.keyboard.press('ControlOrMeta+o');
+  await expect(page.locator('button[data-node]')).toHaveCount(5);
+  await app.advance(12);
+  await app.show('History');
+  await expect(panel(person).getByRole('status').first()).toHaveText('Sequentially consistent, as ZooKeeper promises');
+  await expect(panel(person)).toContainText('3 operations');
+});
+
 test('a Jepsen history opens with its verdict, and a truncated one is refused @long', async ({ person, folder }) => {
   const { app, page } = person;
   await person.begin({ seed: 1 });

@@ -1,6 +1,11 @@
 /** The steps by which a user's program is judged: whether it is safe. */
 import type { RuleTable } from '../table.ts';
 
+const LOCAL_READS = [
+  'property/cluster/checks/local-reads.property.test.ts',
+  'the verdict on a history with local reads is that of brute force',
+] as const;
+
 export const safety: RuleTable = {
   'src/protocols/program/lin-kv.ts': [
     {
@@ -59,7 +64,24 @@ export const safety: RuleTable = {
       ],
     },
   ],
+  'src/cluster/checks/linearizability/log-order.ts': [
+    {
+      rule: "the log's order must keep real time",
+      edit: ['if (places[index]! <= latest) return null;', ''],
+      test: LOCAL_READS,
+    },
+    {
+      rule: "a read in the log's order follows what its client knows",
+      edit: ['(latestOf!.get(processOf(call)) ?? 0)', '0'],
+      test: LOCAL_READS,
+    },
+  ],
   'src/cluster/checks/linearizability/pending.ts': [
+    {
+      rule: "a local read follows its client's earlier operations",
+      edit: ['predecessorsIn(calls);', 'predecessorsIn([]);'],
+      test: LOCAL_READS,
+    },
     {
       rule: 'operations keep their order in real time',
       edit: ['return this.#calls[this.#byReturn.first]!.returned;', 'return Infinity;'],

@@ -88,9 +88,15 @@ describe('placeOrder', () => {
     const misplaced = [...places].filter((place, i) => {
       const bar = picture.bars[calls[i]!]!;
       const isInBar = place >= bar.from && place <= (bar.open ? picture.to : bar.to);
-      return !isInBar || (i > 0 && place < places[i - 1]!) || positions.get(calls[i]!) !== i;
+      return !isInBar || (i > 0 && place < places[i - 1]!) || positions[calls[i]!] !== i;
     });
     expect(misplaced).toEqual([]);
+  });
+
+  it('placeOrder puts a stale local read before its bar, and leaves the write in its own', () => {
+    const { calls } = historyFromNotation('c1 1-2 put x = 1: done; c2 5-6 get x: nothing', 'register');
+    const [read, write] = placeOrder(layOut({ calls: [calls[0]!, { ...calls[1]!, isLocal: true }] }), [1, 0]).places;
+    expect([read! <= write!, write! <= 2]).toEqual([true, true]);
   });
 
   it('placeOrder spaces points evenly when their bounds are equal', () => {
