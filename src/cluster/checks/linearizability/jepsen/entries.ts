@@ -26,9 +26,12 @@ const closers = new Map(Object.entries({ '{': '}', '#{': '}', '[': ']', '(': ')'
 const isCloser = (text: string): boolean => text === '}' || text === ']' || text === ')';
 const isTag = (text: string): boolean => /^#(?![#'{])/.test(text);
 
-/** @throws RunFileError with the line of the first syntax error. */
-export function* entriesIn(text: string, name: string): Generator<JepsenEntry> {
-  const tokens = tokensIn(text, name);
+/**
+ * @param skipped receives the line of each entry that is commented out or discarded
+ * @throws RunFileError with the line of the first syntax error.
+ */
+export function* entriesIn(text: string, name: string, skipped: number[]): Generator<JepsenEntry> {
+  const tokens = tokensIn(text, name, skipped);
   let list: Token | null = null;
   let [isFirst, isOver, discards, line] = [true, false, 0, 1];
   for (const token of tokens) {
@@ -43,8 +46,10 @@ export function* entriesIn(text: string, name: string): Generator<JepsenEntry> {
     if (token.text === '{') {
       const form = formFrom(token, tokens, name);
       line = form.at(-1)!.line;
-      if (discards > 0) discards--;
-      else yield { line: token.line, fields: fieldsOf(form, text, name) };
+      if (discards > 0) {
+        discards--;
+        skipped.push(token.line);
+      } else yield { line: token.line, fields: fieldsOf(form, text, name) };
     } else if (isFirst && (token.text === '[' || token.text === '(')) list = token;
     else if (list !== null && token.text === closers.get(list.text)) isOver = true;
     else throw runFileError(name, line, `expected an entry in braces, not ${show(token.text)}`);
@@ -61,7 +66,7 @@ function truncated(name: string, line: number, what: string): Error {
   );
 }
 
-function* tokensIn(text: string, name: string): Generator<Token, undefined> {
+function* tokensIn(text: string, name: string, skipped: number[]): Generator<Token, undefined> {
   const pattern = /\r\n?|\n|;[^\r\n]*|"|#[{_]|[{}[\]()]|(?:\\\S|[^\s,;"{}[\]()])[^\s,;"{}[\]()]*/g;
   let line = 1;
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
@@ -75,6 +80,7 @@ function* tokensIn(text: string, name: string): Generator<Token, undefined> {
       yield { text: string, offset, line };
       if (string.includes('\n')) line += string.split('\n').length - 1;
     } else if (first !== ';') yield { text: match[0], offset, line };
+    else if (/[:"](?:process|type)\b/.test(match[0])) skipped.push(line);
   }
 }
 

@@ -3,11 +3,12 @@ import { runFileError } from '#cluster/run-file/error.ts';
 import { hasJepsenEntries } from '#cluster/run-file/kind.ts';
 import { show } from '#protocols/kit/fields.ts';
 import type { ObservedResult, ObservedOperation } from '#protocols/log-service/operation.ts';
-import type { FaultSpan } from '../faults.ts';
-import { type Call, type ClientHistory } from '../history.ts';
-import { entriesIn, valueText } from './entries.ts';
-import { tableAsEdn } from './table.ts';
-import { nemesisSpans, timesOf } from './times.ts';
+import type { Call } from '../history.ts';
+import type { ReadHistory } from '../read-file.ts';
+import { entriesIn, valueText, type JepsenEntry } from './entries.ts';
+import { gapsIn } from './loose-ends.ts';
+import { readTable } from './table.ts';
+import { nanosecondsOf, nemesisSpans, timesOf } from './times.ts';
 
 /** A history with a single register uses this key. */
 const REGISTER = 'x';
@@ -34,23 +35,28 @@ interface Dialect {
   text(value: unknown, step: JepsenStep): string | null;
 }
 
-interface InvocationPair {
+export interface InvocationPair {
   readonly invoke: JepsenStep;
   readonly session: number;
   completion: JepsenStep | null;
 }
 
 /** @throws RunFileError with the line of the first entry that is wrong. */
-export function readJepsen(text: string, name: string): ClientHistory & { readonly faults: readonly FaultSpan[] } {
-  const all = stepsIn(hasJepsenEntries(text) ? text : tableAsEdn(text, name), name);
+export function readJepsen(text: string, name: string): ReadHistory {
+  const table = hasJepsenEntries(text) ? null : readTable(text, name);
+  const skipped: number[] = [];
+  const all = stepsIn(entriesIn(table?.edn ?? text, name, skipped), name);
   const steps = all.filter(({ client, fields }) => client !== null || fields.time != null);
   const times = timesOf(steps.map(({ fields }) => fields.time));
   const timeOf = new Map(times?.map((time, i) => [steps[i]!, time]));
   const pairs = pairsOf(steps);
+  assertInTimeOrder(pairs);
+  assertKeysAlike(pairs);
   const dialect = dialectOf(pairs);
   const hasLines = all.every(({ line }, i) => line !== all[i - 1]?.line);
   const calls = pairs.map(({ invoke, session, completion }): Call => {
     const operation = operationOf(invoke, dialect);
+    if (completion !== null && completion.type !== 'ok') assertSameValue(invoke, completion);
     const end = completion?.type === 'info' ? null : completion;
     return {
       client: invoke.client!,
@@ -64,13 +70,14 @@ export function readJepsen(text: string, name: string): ClientHistory & { readon
     };
   });
   const nemesis = [...timeOf].filter(([{ client }]) => client === null).map(([{ f, seq }, at]) => ({ f, seq, at }));
-  return { model: 'register', calls, faults: nemesisSpans(nemesis) };
+  const gaps = gapsIn(pairs, table ?? { unexplained: skipped, unterminated: null });
+  return { model: 'register', calls, faults: nemesisSpans(nemesis), ...(gaps.length > 0 && { gaps }) };
 }
 
-function stepsIn(text: string, name: string): JepsenStep[] {
+function stepsIn(entries: Iterable<JepsenEntry>, name: string): JepsenStep[] {
   const steps: JepsenStep[] = [];
   let lastIndex = -1;
-  for (const { line, fields } of entriesIn(text, name)) {
+  for (const { line, fields } of entries) {
     const refuse = (message: string): never => {
       throw runFileError(name, line, message);
     };
@@ -84,7 +91,10 @@ function stepsIn(text: string, name: string): JepsenStep[] {
     const client = actor === 'nemesis' ? null : actor.replace(/^(?=\d+$)/, 'p');
     if (!['invoke', 'ok', 'fail', 'info'].includes(type))
       refuse(`type must be invoke, ok, fail or info, not ${show(type)}`);
-    if (client !== null && !['read', 'write', 'cas', 'append'].includes(f))
+    const isOfRegister = ['read', 'write', 'cas', 'append'].includes(f);
+    if (client === null && isOfRegister && type === 'ok')
+      refuse(`this ${f} is a client's operation, so its process cannot be the nemesis`);
+    if (client !== null && !isOfRegister)
       refuse(
         `the operation ${show(f)} is not supported. Synod checks registers: read (or get), write (or put), cas and append`,
       );
@@ -117,6 +127,37 @@ function pairsOf(steps: readonly JepsenStep[]): InvocationPair[] {
     else step.refuse(`this completes a ${f}, but the process invoked a ${last.invoke.f} in line ${last.invoke.line}`);
   }
   return pairs;
+}
+
+/**
+ * Jepsen's threads read the clock before they append an entry, so its times are slightly out of order. But an operation
+ * cannot succeed before one that stands above its invocation was invoked.
+ */
+function assertInTimeOrder(pairs: readonly InvocationPair[]): void {
+  let latest = { time: -Infinity, line: 0 };
+  for (const { invoke, completion } of pairs) {
+    const time = nanosecondsOf(invoke.fields.time);
+    if (time > latest.time) latest = { time, line: invoke.line };
+    if (completion?.type === 'ok' && nanosecondsOf(completion.fields.time) < latest.time)
+      completion.refuse(`by its time, this comes before line ${latest.line}. Give one history, sorted by time`);
+  }
+}
+
+/** An operation that has lost its field `key` would be judged alone, on a register of its own. */
+function assertKeysAlike(pairs: readonly InvocationPair[]): void {
+  const keyed = pairs.find(({ invoke }) => invoke.fields.key != null)?.invoke;
+  const bare = keyed && pairs.find(({ invoke }) => invoke.fields.key == null)?.invoke;
+  bare?.refuse(`this ${bare.f} has no key, but the ${keyed!.f} of line ${keyed!.line} has one`);
+}
+
+/** Some clients put the error in place of the value. So only a value of the same form must be the same. */
+function assertSameValue(invoke: JepsenStep, completion: JepsenStep): void {
+  const [asked, told] = [invoke, completion].map(({ fields }) => valueText(fields.value)) as [string, string];
+  const formOf = (text: string): string => text.replaceAll(/-?\d+/g, '0');
+  // A failed cas may report the value that it found.
+  const mayDiffer = completion.f === 'read' || (completion.f === 'cas' && completion.type === 'fail');
+  if (!mayDiffer && asked !== told && formOf(asked) === formOf(told))
+    completion.refuse(`this ${completion.f} completes with ${told}, but was invoked with another value`);
 }
 
 const isPair = (value: unknown): value is [unknown, unknown] => Array.isArray(value) && value.length === 2;

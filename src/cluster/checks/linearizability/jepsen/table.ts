@@ -1,53 +1,63 @@
 /** Reads Jepsen's table of a history, as in `history.txt` or its log: process, type, function, value, and perhaps an error. */
 import { runFileError } from '#cluster/run-file/error.ts';
-import { TABLE_ROW } from '#cluster/run-file/kind.ts';
 import { show } from '#protocols/kit/fields.ts';
+import { ROW_FORM, sortLines, type TableRow } from './lines.ts';
+import type { LooseEnds } from './loose-ends.ts';
 
-const FORM = 'Each line needs a process, a type, a function and a value, as in: 0 :invoke :write 1';
-/** Begins like a row, perhaps after a log's prefix. */
-const ROW_LIKE = /^\s*\d+\s+:|jepsen\.util\W+\d+\s/;
-const ELLIPSIS = /^\W*(?:\.\.\.|…)\W*$/;
 const TOKEN = /"(?:[^"\\]|\\.)*"|#\{|[[\]{}()]|[^\s"[\]{}()]+|"/g;
+/** What may follow the value of a successful operation: a keyword, or words in a column of their own. */
+const REMARK = /^\s+[[{]?:\p{L}|^\t(?!(?:nil|true|false)\b)\p{L}+ \p{L}/u;
 
-/**
- * Returns the rows as entries of EDN, each in its own line.
- * @throws RunFileError if a row may be damaged or missing, since skipping it would change the verdict
- */
-export function tableAsEdn(text: string, name: string): string {
-  const lines = text.split(/\r\n?|\n/);
-  const hasPrefix = (row: RegExpExecArray): boolean => /\p{L}/u.test(row.input.slice(0, row.index));
-  const found = lines.map((line) => TABLE_ROW.exec(line));
-  const isLog = hasPrefix(found.find((row) => row !== null)!);
-  // A log's closing analysis repeats some rows, without their prefix.
-  const last = found.findLastIndex((row) => row !== null && hasPrefix(row) === isLog);
-  const first = found.findIndex((row) => row !== null);
-  let mayContinue = false;
-  const entries = lines.map((line, at) => {
+export interface Table extends LooseEnds {
+  /** The rows as entries of EDN, each in its own line. */
+  readonly edn: string;
+}
+
+/** @throws RunFileError if a row may be damaged or missing, since skipping it could change the verdict */
+export function readTable(text: string, name: string): Table {
+  const lines = text.split(/\r\n?|[\n\u2028\u2029]/);
+  const { rows, unexplained } = sortLines(lines, name);
+  const entries = lines.map(() => '');
+  const read = new Set<string>();
+  const crashed = new Map<string, number>();
+  for (const row of rows) {
+    const { line, prefix, process, type, f } = row;
     const refuse = (message: string): never => {
-      throw runFileError(name, at + 1, message);
+      throw runFileError(name, line, message);
     };
-    const isWithin = at > first && at < last;
-    if (isLog && at > last && !line.includes('jepsen.util')) return '';
-    if (isWithin && ELLIPSIS.test(line)) refuse('some operations are left out here. A verdict needs the whole history');
-    const row = found[at];
-    if (row == null) {
-      // A log has other lines, and an error may have several.
-      if (ROW_LIKE.test(line) || (isWithin && !isLog && !mayContinue && line.trim() !== ''))
-        refuse(`${show(line.trim())} is not an operation. ${FORM}`);
-      return '';
+    // The table has no times, so the nemesis cannot be drawn, and its values need not be EDN.
+    const isNemesis = process.endsWith('nemesis');
+    const [value, error] = isNemesis ? ['', ''] : columnsOf(row, refuse);
+    const entry = `{:process ${process} :type :${type} :f ${JSON.stringify(f)}`;
+    // The analysis shows a read's result in its invocation too.
+    const identity = `${entry} ${type === 'invoke' && /read$/.test(f) ? '' : value}`;
+    if (row.isInAnalysis) {
+      if (!isNemesis && !read.has(identity))
+        refuse("this follows the test's analysis, but repeats none of its operations. Give one test's history");
+      continue;
     }
-    const { process: actor, type, f, rest } = row.groups as Record<'process' | 'type' | 'f' | 'rest', string>;
-    mayContinue = true;
-    // The table has no times, so the nemesis cannot be drawn.
-    if (actor.endsWith('nemesis')) return '';
-    const end = valueEnd(rest) ?? refuse(`the value ${show(rest.trim())} lacks a closing bracket or quote`);
-    const [value, error] = [rest.slice(0, end).trim(), rest.slice(end).trim()];
-    mayContinue = error !== '';
-    if (type === 'invoke' && error !== '') refuse(`${show(error)} follows the value. ${FORM}`);
+    read.add(identity);
+    // Jepsen retires a process after an unknown outcome.
+    if (type === 'invoke' && crashed.has(process) && prefix.includes('jepsen'))
+      refuse(
+        `process ${process} ended in line ${crashed.get(process)}, so this is another test. Give one test's history`,
+      );
+    if (type === 'info' && !isNemesis) crashed.set(process, line);
     const why = JSON.stringify(error.replace(/^\[?:(\S+?)(?:[\s\]].*)?$/, '$1'));
-    return `{:process ${actor} :type :${type} :f ${JSON.stringify(f)} :error ${why}${value && ` :value ${value}`}}`;
-  });
-  return entries.join('\n');
+    entries[line - 1] = `${entry} :error ${why}${value && ` :value ${value}`}}`;
+  }
+  const isUnterminated = entries.at(-1) !== '';
+  return { edn: entries.join('\n'), unexplained, unterminated: isUnterminated ? lines.length : null };
+}
+
+function columnsOf({ type, rest }: TableRow, refuse: (message: string) => never): [value: string, error: string] {
+  const end = valueEnd(rest) ?? refuse(`the value ${show(rest.trim())} lacks a closing bracket or quote`);
+  const [value, error] = [rest.slice(0, end).trim(), rest.slice(end).trim()];
+  if (error !== '' && (type === 'invoke' || (type === 'ok' && !REMARK.test(rest.slice(end)))))
+    refuse(`${show(error)} follows the value. ${ROW_FORM}`);
+  // In EDN, these would start a comment or a further field.
+  if (/^[^"[{(]*(?:;|,.)/.test(value)) refuse(`${show(value)} is not a value. ${ROW_FORM}`);
+  return [value, error];
 }
 
 /** Returns where the first form of EDN ends; null if it does not. */

@@ -1,4 +1,4 @@
-/** Extracts times and nemesis actions from a Jepsen history. They affect only the picture, not the verdict. */
+/** Extracts times and nemesis actions from a Jepsen history. The verdict uses the order of the entries instead. */
 import { LongNumber } from '../decimal.ts';
 import type { FaultSpan } from '../faults.ts';
 
@@ -7,10 +7,15 @@ const RELATIVE_MAX_NS = 1e15;
 /** If a history seems shorter than this, its timestamps are not in nanoseconds. */
 const DURATION_MIN_US = 1000;
 
+/** Returns an entry's `time`, or NaN if it has none. */
+export function nanosecondsOf(time: unknown): number {
+  return time instanceof LongNumber ? Number(time.text) : typeof time === 'number' ? time : NaN;
+}
+
 /** Converts each entry's `time` to µs. Returns null if one is missing. */
 export function timesOf(given: readonly unknown[]): number[] | null {
-  const times = given.map((time) => (time instanceof LongNumber ? Number(time.text) : time));
-  if (!times.every((time): time is number => Number.isFinite(time))) return null;
+  const times = given.map(nanosecondsOf);
+  if (!times.every(Number.isFinite)) return null;
   const start = times[0]! > RELATIVE_MAX_NS ? times[0]! : 0;
   // Jepsen's threads read the clock before they append, so times can be slightly out of order.
   let latest = 0;

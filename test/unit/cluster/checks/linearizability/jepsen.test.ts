@@ -70,6 +70,13 @@ describe('the Jepsen history reader', () => {
     expect(() => read(plain.replace(/, :value 1\}$/, '}'))).toThrow('line 4: this read has no value');
   });
 
+  it('the Jepsen reader reports a completion that is commented out, but not an operation that is merely open', () => {
+    const [rest, last] = [plain.slice(0, plain.lastIndexOf('{')), plain.slice(plain.lastIndexOf('{'))];
+    expect(read(`${rest}; no reply came`).gaps).toBeUndefined();
+    for (const mark of [';', '#_'])
+      expect(read(rest + mark + last).gaps).toEqual([expect.stringContaining('the read of line 3 never completes')]);
+  });
+
   it('the Jepsen reader uses the given initial value', () => {
     expect([null, '0'].map((initial) => verdict(edn(...sees('0')), initial))).toEqual(['violation', 'linearizable']);
   });
@@ -102,6 +109,12 @@ describe('the Jepsen history reader', () => {
     [['2 done read 1'], 'line 5: type must be'],
     [['2 invoke read nil', '2 invoke read nil'], 'line 6: this process has not completed its read of line 5'],
     [['2 invoke write 1', '2 ok write 2'], 'line 6: this write completes with 2'],
+    [['2 invoke write 1', '2 info write 2'], 'line 6: this write completes with 2'],
+    [['2 invoke write 2 :key 7'], 'line 1: this write has no key, but the write of line 5 has one'],
+    [
+      ['2 invoke read nil :time 50', '2 ok read 1 :time 60', '3 invoke read nil :time 1', '3 ok read 1 :time 2'],
+      'line 8: by its time, this comes before line 5',
+    ],
     [['2 invoke read nil :index 9', '2 ok read 1 :index 8'], 'line 6: index 8 follows index 9'],
   ])('the Jepsen reader rejects %j', (entries, message) =>
     expect(() => read(`${plain}\n${edn(...entries)}`)).toThrow(message),
