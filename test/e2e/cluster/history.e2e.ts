@@ -103,6 +103,8 @@ test('the window says which command never ran, and which operation was not judge
   ];
   await open('history.json', { format: 'synod-history', version: 1, operations });
   await expect(page.getByRole('list', { name: 'Warnings' })).toContainText('(get x) was not judged');
+  await expect(page.getByRole('dialog').getByRole('status').first()).toHaveText('Inconclusive');
+  await expect(page.getByRole('dialog')).toContainText('1 operation returned without a result');
   await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).last().click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });

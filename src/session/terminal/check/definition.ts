@@ -25,7 +25,7 @@ export const checkDefinition = defineCommand(
       strict,
       svg: option(path, 'save a picture of the history; - is standard output'),
       overwrite,
-      branch,
+      branch: { ...branch, help: 'branch of the saved run; by default all are checked' },
       cluster,
       json: flag('print the result as one line of JSON'),
     },

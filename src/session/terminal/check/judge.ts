@@ -124,7 +124,7 @@ async function search(
       : null;
   const gaveUp =
     verdict.type === 'unknown'
-      ? `the search gave up at its limit of ${verdict.limit}, which ${optionOf[verdict.limit].slice(isLibrary ? 2 : 0)} raises`
+      ? `the search gave up at its limit of ${verdict.limit}, which ${optionOf[verdict.limit].replace('--', isLibrary ? 'the option ' : '--')} raises`
       : undefined;
   return {
     incident,
