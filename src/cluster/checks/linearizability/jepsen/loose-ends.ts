@@ -3,7 +3,7 @@
  * completion only leaves an operation open, which any order explains.
  */
 import { valueText } from './entries.ts';
-import type { InvocationPair } from './read.ts';
+import type { InvocationPair } from './step.ts';
 
 export interface LooseEnds {
   /** The lines that were skipped, but may be damaged rows; ascending. */

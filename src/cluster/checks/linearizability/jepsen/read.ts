@@ -3,29 +3,20 @@ import { runFileError } from '#cluster/run-file/error.ts';
 import { hasJepsenEntries } from '#cluster/run-file/kind.ts';
 import { show } from '#protocols/kit/fields.ts';
 import type { ObservedResult, ObservedOperation } from '#protocols/log-service/operation.ts';
-import type { Call } from '../history.ts';
-import type { ReadHistory } from '../read-file.ts';
+import type { FaultSpan } from '../faults.ts';
+import type { Call, ClientHistory } from '../history.ts';
+import { assertInTimeOrder, assertKeysAlike, assertSameValue } from './agreement.ts';
 import { entriesIn, valueText, type JepsenEntry } from './entries.ts';
 import { gapsIn } from './loose-ends.ts';
+import type { InvocationPair, JepsenStep } from './step.ts';
 import { readTable } from './table.ts';
-import { nanosecondsOf, nemesisSpans, timesOf } from './times.ts';
+import { nemesisSpans, timesOf } from './times.ts';
 
 /** A history with a single register uses this key. */
 const REGISTER = 'x';
 /** Key-value stores use other names for the same operations. */
 const SYNONYMS = new Map(Object.entries({ get: 'read', put: 'write' }));
 const WHY_LENGTH_MAX = 200;
-
-interface JepsenStep {
-  readonly seq: number;
-  readonly line: number;
-  /** `null` for the nemesis, Jepsen's fault injector. */
-  readonly client: string | null;
-  readonly type: string;
-  readonly f: string;
-  readonly fields: { readonly [name in 'f' | 'key' | 'value' | 'time' | 'error']?: unknown };
-  refuse(message: string): never;
-}
 
 /** How a history writes its values. */
 interface Dialect {
@@ -35,14 +26,13 @@ interface Dialect {
   text(value: unknown, step: JepsenStep): string | null;
 }
 
-export interface InvocationPair {
-  readonly invoke: JepsenStep;
-  readonly session: number;
-  completion: JepsenStep | null;
+interface JepsenHistory extends ClientHistory {
+  readonly faults: readonly FaultSpan[];
+  readonly gaps?: readonly string[];
 }
 
 /** @throws RunFileError with the line of the first entry that is wrong. */
-export function readJepsen(text: string, name: string): ReadHistory {
+export function readJepsen(text: string, name: string): JepsenHistory {
   const table = hasJepsenEntries(text) ? null : readTable(text, name);
   const skipped: number[] = [];
   const all = stepsIn(entriesIn(table?.edn ?? text, name, skipped), name);
@@ -127,37 +117,6 @@ function pairsOf(steps: readonly JepsenStep[]): InvocationPair[] {
     else step.refuse(`this completes a ${f}, but the process invoked a ${last.invoke.f} in line ${last.invoke.line}`);
   }
   return pairs;
-}
-
-/**
- * Jepsen's threads read the clock before they append an entry, so its times are slightly out of order. But an operation
- * cannot succeed before one that stands above its invocation was invoked.
- */
-function assertInTimeOrder(pairs: readonly InvocationPair[]): void {
-  let latest = { time: -Infinity, line: 0 };
-  for (const { invoke, completion } of pairs) {
-    const time = nanosecondsOf(invoke.fields.time);
-    if (time > latest.time) latest = { time, line: invoke.line };
-    if (completion?.type === 'ok' && nanosecondsOf(completion.fields.time) < latest.time)
-      completion.refuse(`by its time, this comes before line ${latest.line}. Give one history, sorted by time`);
-  }
-}
-
-/** An operation that has lost its field `key` would be judged alone, on a register of its own. */
-function assertKeysAlike(pairs: readonly InvocationPair[]): void {
-  const keyed = pairs.find(({ invoke }) => invoke.fields.key != null)?.invoke;
-  const bare = keyed && pairs.find(({ invoke }) => invoke.fields.key == null)?.invoke;
-  bare?.refuse(`this ${bare.f} has no key, but the ${keyed!.f} of line ${keyed!.line} has one`);
-}
-
-/** Some clients put the error in place of the value. So only a value of the same form must be the same. */
-function assertSameValue(invoke: JepsenStep, completion: JepsenStep): void {
-  const [asked, told] = [invoke, completion].map(({ fields }) => valueText(fields.value)) as [string, string];
-  const formOf = (text: string): string => text.replaceAll(/-?\d+/g, '0');
-  // A failed cas may report the value that it found.
-  const mayDiffer = completion.f === 'read' || (completion.f === 'cas' && completion.type === 'fail');
-  if (!mayDiffer && asked !== told && formOf(asked) === formOf(told))
-    completion.refuse(`this ${completion.f} completes with ${told}, but was invoked with another value`);
 }
 
 const isPair = (value: unknown): value is [unknown, unknown] => Array.isArray(value) && value.length === 2;
