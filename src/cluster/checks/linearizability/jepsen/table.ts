@@ -30,7 +30,7 @@ export function readTable(text: string, name: string): Table {
     const [value, error] = isNemesis ? ['', ''] : columnsOf(row, refuse);
     const entry = `{:process ${process} :type :${type} :f ${JSON.stringify(f)}`;
     // The analysis shows a read's result in its invocation too.
-    const identity = `${entry} ${type === 'invoke' && /read$/.test(f) ? '' : value}`;
+    const identity = `${entry} ${type === 'invoke' && f.endsWith('read') ? '' : value}`;
     if (row.isInAnalysis) {
       if (!isNemesis && !read.has(identity))
         refuse("this follows the test's analysis, but repeats none of its operations. Give one test's history");
