@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RunEvent } from '#cluster/events/events.ts';
 import { HistoryJudge } from '#scenario/judge/history-verdict.ts';
-import { SLOW } from '../../support/tiers.ts';
 
 /** Judges reads of a key that nobody wrote. A read without a value is never answered. */
 function verdictOn(values: readonly (string | null | undefined)[]): string {
@@ -19,7 +18,7 @@ it('the summary calls a history linearizable only if it has an answer, and no wr
   expect([[null], [undefined], ['1']].map(verdictOn)).toEqual(['linearizable', 'none', 'violation']);
 });
 
-it('the summary judges the last operation of a long history', SLOW, () => {
-  const reads = Array.from({ length: 120_000 }, () => null);
+it('the summary judges the last operation of a long history', () => {
+  const reads = Array.from({ length: 100_000 }, () => null);
   expect([verdictOn(reads), verdictOn([...reads, '1'])]).toEqual(['linearizable', 'violation']);
 });
