@@ -63,6 +63,7 @@ export const isImpure = (path: string): boolean => isIn(path, IMPURE) && !isIn(p
 const WORDS_AND_LIMITS = [
   ...CONTRACTS,
   'src/scenario/{comparisons/compared,quantity,trace/read-step}.ts',
+  'src/scenario/judge/{verdict,expectation-findings,history-findings}.ts',
   'src/features/experiments/atlas/{atlas,classes,graph-shapes,graphs,looks,rows}.ts',
   'src/features/experiments/compare/{columns,fairness,live,periods,ranking,spread,summary,table}.ts',
   'src/features/experiments/sweep/{chart,limits.ts,text.ts,values.ts}',

@@ -132,7 +132,7 @@ export interface RunOptions extends SaveOptions, ClusterOptions, ProgramOptions,
   readonly host?: 'threads' | 'inline';
   /** `false` accepts a program that stops serving. */
   readonly requireService?: boolean;
-  /** `false` accepts a program that decides values without the labels for the rules of Paxos. */
+  /** `false` accepts a program that decides values without the labels that its rules need. */
   readonly requireLabels?: boolean;
   /** Gives exit code 7 unless a write succeeds after the last fault. */
   readonly requireRecovery?: boolean;
@@ -178,7 +178,7 @@ export interface TestOptions extends ProgramOptions, Strictness {
   readonly threads?: number;
   /** The folder to save a finding in; by default a temporary one. */
   readonly out?: string;
-  /** `false` accepts a program that decides values without the labels for the rules of Paxos. */
+  /** `false` accepts a program that decides values without the labels that its rules need. */
   readonly requireLabels?: boolean;
   /** `false` accepts rounds that reached no verdict, or classic traces that could not be played. */
   readonly requireComplete?: boolean;

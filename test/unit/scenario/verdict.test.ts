@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from '#test/support/properties.ts';
 import { expect, it } from 'vitest';
 import { asOption, decide } from '#scenario/judge/verdict.ts';
 import { exitCodeFor } from '#session/launch/exit-codes.ts';

@@ -38,7 +38,7 @@ export const runRequirements = {
   ...requirement('requireEvidence', 'an expectation or a history that had nothing to judge'),
   ...requirement('requireCommands', 'a command of a file with expectations that never ran'),
   ...requirement('requireService', 'a program that stops serving or, without clients, has no single leader'),
-  ...requirement('requireLabels', 'a program that decides values without the labels for the rules of Paxos'),
+  ...requirement('requireLabels', 'a program that decides values without the labels that its rules need'),
 };
 export const untilEvent = option(count(1), 'stop after N events');
 export const checks = option(list(text('NAME')), 'make only these checks, separated by commas, such as Agreement');

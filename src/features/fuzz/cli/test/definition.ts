@@ -34,7 +34,7 @@ export const testDefinition = defineCommand(
       seed: option(seedValue, 'seed of the faults', 1),
       out: option(folder, 'save a finding in DIR; by default in a temporary folder'),
       threads,
-      ...requirement('requireLabels', 'a program that decides values without the labels for the rules of Paxos'),
+      ...requirement('requireLabels', 'a program that decides values without the labels that its rules need'),
       ...requirement('requireComplete', 'rounds that reached no verdict, or classic traces that could not be played'),
       strict,
       json: flag('print JSON Lines: one object per stage, then the summary'),

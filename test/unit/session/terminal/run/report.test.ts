@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { conclude, endingOf } from '#session/terminal/run/conclude.ts';
+import { endingOf } from '#session/terminal/run/conclude.ts';
 import { EXIT_BROKEN, EXIT_OK, EXIT_VIOLATION, exitCodeFor } from '#session/launch/exit-codes.ts';
 import { driveInline } from '#session/terminal/drive/inline.ts';
 import { RunReport } from '#session/terminal/run/report.ts';
