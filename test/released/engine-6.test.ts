@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { sample } from '../support/breadth.ts';
 import { inProcess } from './in-process.ts';
-import { correctVoters, ENGINE_6, jsonLines, synod } from './released.ts';
+import { correctVoters, ENGINE_6, jsonLines, synod, withoutConclusion } from './released.ts';
 import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const read = (name: string) => readFileSync(join(ENGINE_6, name), 'utf8');
@@ -53,7 +53,8 @@ it.each([
   ['sweep --merge sweep-shard-2.json sweep-shard-1.json --csv', 'sweep-merged.csv'],
   ['fuzz --merge fuzz-shard-2.json fuzz-shard-1.json --json', 'fuzz-merged.json'],
 ])('synod %s prints its released output', SLOW, async (line, expected) => {
-  expect(await call(line)).toMatchObject({ code: 0, output: read(expected) });
+  const { code, output } = await call(line);
+  expect([code, withoutConclusion(output)]).toEqual([0, read(expected)]);
 });
 
 for (const [shard, notice] of [

@@ -6,7 +6,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sample } from '../support/breadth.ts';
 import { folderContents } from '../support/disks/folder-contents.ts';
-import { ENGINE_5, jsonLines, synod } from './released.ts';
+import { ENGINE_5, jsonLines, synod, withoutConclusion } from './released.ts';
 import { SLOW } from '../support/tiers.ts';
 
 const ATLAS = 'atlas --protocols raft-basic --graphs d4,d5 --seeds 1 --threads 1';
@@ -42,6 +42,7 @@ const resultIn = (text: string) => ({
   perSecond: 0,
   resumed: 0,
   engine: 0,
+  conclusion: 0,
 });
 
 it.each([
@@ -52,7 +53,7 @@ it.each([
 ])('%s shards merge to the released result', async (command, format, expected) => {
   const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
   // The comparison's file has a "never", which the release did not judge.
-  expect([merged.code, asReleased(merged.output)]).toEqual([command === 'compare' ? 7 : 0, read(expected)]);
+  expect([merged.code, asReleased(withoutConclusion(merged.output))]).toEqual([command === 'compare' ? 7 : 0, read(expected)]);
 });
 
 it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', SLOW, async (command, job) => {

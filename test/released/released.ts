@@ -100,3 +100,8 @@ export function jsonLines(output: string): Record<string, unknown>[] {
 
 /** The last line of `synod grade`, which versions up to 1.4 did not print. */
 export const GRADED = 'Passed: the grading is complete.\n';
+
+/** A JSON summary as releases up to 1.4 printed it, without its last field. */
+export function withoutConclusion(output: string): string {
+  return output.replace(/,"conclusion":\{.*\}\}$/m, '}');
+}

@@ -1,6 +1,8 @@
 import type { LabUpdate, LabRequest } from '#features/fuzz/window/contract.ts';
 import { failedChecksText } from '#features/search/finding-text.ts';
 import { requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
+import { failedChecks, fuzzConclusion } from '#features/fuzz/fuzz-conclusion.ts';
+import { ANSWERED, countIn, HISTORIES, LIVE, RUNS, UNKNOWN, VIOLATIONS } from '#features/fuzz/tally.ts';
 import { searchConclusion } from '#features/search/search-conclusion.ts';
 import type { RunSize } from '#features/search/job.ts';
 import { coverageText as reachedText } from '#features/fuzz/test/coverage.ts';
@@ -64,7 +66,7 @@ export function verdictOf(job: LabJobState): LabVerdict {
       text: `${job.why} ${coverageText(job)} No violation in what was searched.`.trim(),
     };
   }
-  return job.request.type === 'fuzz' ? fuzzVerdict(job) : searchVerdict(job, job.request);
+  return job.request.type === 'fuzz' ? fuzzVerdict(job, job.request) : searchVerdict(job, job.request);
 }
 
 function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
@@ -83,7 +85,28 @@ function testVerdict({ progress: { test } }: LabJobState): LabVerdict {
   };
 }
 
-function fuzzVerdict(job: LabJobState): LabVerdict {
+function fuzzVerdict(job: LabJobState, request: LabRequest & { readonly type: 'fuzz' }): LabVerdict {
+  const count = (name: string): number => countIn(job.progress, name);
+  const { state, missing, text } = fuzzConclusion(
+    {
+      runs: count(RUNS),
+      asked: request.runs,
+      failed: failedChecks([], count(VIOLATIONS)),
+      live: count(LIVE),
+      histories: { checked: count(HISTORIES), unknown: count(UNKNOWN) },
+      sometimes: Object.fromEntries(job.sometimes.map(({ name, seen }) => [name, seen])),
+      program: request.program && { ...request.program, answered: count(ANSWERED) },
+    },
+    {},
+    null,
+  );
+  if (state === 'failed') return { tone: 'danger', title: 'A check was violated', text };
+  if (state !== 'passed')
+    return {
+      tone: 'warn',
+      title: 'Incomplete',
+      text: `${countersText(job)}: no violation, but ${missing.join('; ')}.`,
+    };
   return {
     tone: 'plain',
     title: 'No violation',

@@ -32,8 +32,8 @@ const EVENTS_HEALED_MAX = 1_000_000;
 /** How many times a run is checked for violations before the faults are healed, and after. */
 const POLLS = 8;
 const POLLS_HEALED = 400;
-/** State limit of the linearizability check. Giving up is not a finding. */
-export const STATES_MAX = 5_000;
+/** State limit of the linearizability check. Giving up is no finding, but leaves the job incomplete. */
+export const STATES_MAX = 200_000;
 /** The number of scheduler steps (`runNextSlice` calls) between yields. */
 const SLICES_PER_TURN = 500;
 

@@ -32,23 +32,29 @@ export const TRAFFIC_READ = 'traffic recognised';
 /** Each kind of request, with the name of its success in a job's `sometimes`. */
 export const successes = Object.values(requestTypes).map((kind) => ({ kind, name: `${kind} succeeded` }));
 
-/**
- * Returns a sentence for each check that no run of a job allowed, and each kind of request that never succeeded.
- */
-export function uncheckedInJob(target: Workload, sometimes: Readonly<Record<string, boolean>>): string[] {
+/** Returns the checks that some run of a job allowed, and the sort of program that the runs showed. */
+export function checkedInJob(target: Workload, sometimes: Readonly<Record<string, boolean>>) {
   // A job lists the checks of labels only for a program that should have them.
   const sort = programSort(target, { checked: Object.keys(sometimes) });
-  const checked = checksOfSort(sort).flatMap(({ name }) => (sometimes[coverageName(name)] ? name : []));
-  const unserved = hasClients(target) ? successes.filter(({ name }) => !sometimes[name]) : [];
+  return { sort, checked: checksOfSort(sort).flatMap(({ name }) => (sometimes[coverageName(name)] ? name : [])) };
+}
+
+/** Returns the kinds of request that succeeded in no run of a job. */
+export function unservedInJob(target: Workload, sometimes: Readonly<Record<string, boolean>>): string[] {
+  return hasClients(target) ? successes.flatMap(({ kind, name }) => (sometimes[name] ? [] : kind)) : [];
+}
+
+/** Returns a sentence for each check that no run of a job allowed. */
+export function uncheckedInJob(target: Workload, sometimes: Readonly<Record<string, boolean>>): string[] {
+  const { checked, sort } = checkedInJob(target, sometimes);
   return [
     ...uncheckedReports(checked, sort),
     ...(missingLabels(checked, sort)?.split('\n') ?? []),
-    ...unserved.map(({ kind }) => `Warning: no ${kind} ever succeeded.`),
     ...(sometimes[TRAFFIC_READ] === false ? [OPAQUE_TRAFFIC] : []),
   ];
 }
 
-interface Workload {
+export interface Workload {
   readonly clients?: 0 | undefined;
   readonly instances?: number | undefined;
 }

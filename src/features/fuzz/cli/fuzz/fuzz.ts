@@ -1,18 +1,20 @@
 import { PROGRAM_NODES_DEFAULT } from '#features/fuzz/program/sample.ts';
 import type { Finding, JobUpdate } from '#features/search/job.ts';
 import type { FuzzRequest } from '../../job.ts';
+import { fuzzConclusion } from '#features/fuzz/fuzz-conclusion.ts';
 import { planOf } from '#features/fuzz/plan.ts';
 import { makeFolder } from '#util/system/make-folder.ts';
 import { mutants, mutantsOf } from '#protocols/kits.ts';
 import { whyUnavailable } from '#protocols/program/availability.ts';
 import { Refusal } from '#util/refusal.ts';
 import { interruptSignal } from '#session/terminal/command.ts';
-import { EXIT_INTERRUPTED, EXIT_OK, EXIT_VIOLATION } from '#session/launch/exit-codes.ts';
+import { EXIT_OK, exitCodeFor } from '#session/launch/exit-codes.ts';
 import { assertChecksApply, type FuzzOptions, type ListMutantsOptions, type MergeOptions } from './options.ts';
 import {
   describeFinding,
   describeProgress,
   describeSummary,
+  endingOf,
   findingLine,
   nextSteps,
   summaryOf,
@@ -95,15 +97,15 @@ async function runAll(
       ...(resumed && { resumed }),
       ...(options.shard && { engine: resume.engine }),
     },
-    json,
+    options,
     signal.aborted,
   );
 }
 
 /** @throws Refusal if a file is unreadable or the files are not the shards of one job. */
-export async function mergeShards({ files, json }: MergeOptions): Promise<number> {
-  const shards = await readShards(fuzzShards, files);
-  return conclude(mergedSummary(shards.map(({ content }) => content)), json, false);
+export async function mergeShards(options: MergeOptions): Promise<number> {
+  const shards = await readShards(fuzzShards, options.files);
+  return conclude(mergedSummary(shards.map(({ content }) => content)), options, false);
 }
 
 export function listMutants({ protocol, json }: ListMutantsOptions): number {
@@ -121,8 +123,8 @@ export function listMutants({ protocol, json }: ListMutantsOptions): number {
   return EXIT_OK;
 }
 
-function conclude(summary: FuzzSummary, json: boolean, aborted: boolean): number {
-  write(json ? `${JSON.stringify(summary)}\n` : describeSummary(summary));
-  if (summary.violation !== null) return EXIT_VIOLATION;
-  return aborted && !summary.complete ? EXIT_INTERRUPTED : EXIT_OK;
+function conclude(summary: FuzzSummary, { json, demands }: FuzzOptions | MergeOptions, interrupted: boolean): number {
+  const conclusion = fuzzConclusion({ ...endingOf(summary), interrupted }, demands);
+  write(json ? `${JSON.stringify({ ...summary, conclusion })}\n` : `${describeSummary(summary)}${conclusion.text}\n`);
+  return exitCodeFor(conclusion);
 }

@@ -10,7 +10,7 @@ import { checksNotRun } from '#cluster/checks/not-run.ts';
 import { checkNames, fuzzProfileOf } from '#protocols/proofs.ts';
 import { didYouMean, matchName } from '#util/spelling.ts';
 import { asOption, choice, count, folder, UsageError } from '#session/terminal/options/values.ts';
-import { flag, flagOf, option, type RequestOf } from '#session/terminal/options/declare.ts';
+import { flag, flagOf, option, requirement, type RequestOf } from '#session/terminal/options/declare.ts';
 import {
   checks,
   clusterOptions,
@@ -56,6 +56,10 @@ export const fuzzCommand = declareCommand(
       only: checks,
       noShrink: flag('print findings as they were found'),
       out: option(folder, 'save each finding in DIR, as a run and as a scenario'),
+      ...requirement('requireComplete', 'a history whose check gave up'),
+      ...requirement('requireEvidence', 'runs in which nothing was decided'),
+      ...requirement('requireService', 'a program that never serves some kind of request'),
+      ...requirement('requireLabels', 'a Paxos whose rules could not be checked'),
       ...batchOptions,
       json: flag('print one line per finding, then the summary'),
     },
@@ -78,6 +82,10 @@ export const fuzzCommand = declareCommand(
       without,
       clients,
       transport,
+      requireComplete,
+      requireEvidence,
+      requireService,
+      requireLabels,
       ...values
     },
     files,
@@ -85,7 +93,8 @@ export const fuzzCommand = declareCommand(
   ) => {
     if (listMutants) return { type: 'list-mutants', protocol: values.protocol, json: values.json };
     checkMerge('fuzz', merge, files);
-    if (merge) return { type: 'fuzz-merge', files, json: values.json };
+    const demands = { requireComplete, requireEvidence, requireService, requireLabels };
+    if (merge) return { type: 'fuzz-merge', files, json: values.json, demands };
     const misplaced = (command === null ? FOR_PROGRAMS : FOR_PROTOCOLS).find(isGiven);
     if (misplaced !== undefined)
       throw new UsageError(`${flagOf(misplaced)} ${command === null ? 'needs' : 'cannot be used with'} --program`);
@@ -106,6 +115,7 @@ export const fuzzCommand = declareCommand(
         ),
       }),
       ...(without && { without }),
+      demands,
       runs,
       protocol,
       isPlanGiven: isGiven('plan'),

@@ -15,6 +15,8 @@ import {
 import { checksNotRun } from '#cluster/checks/not-run.ts';
 import { hasClients, requestNoun, uncheckedInJob } from '#features/fuzz/program/target.ts';
 import { commandLineOf } from '#features/fuzz/window/fuzz-command.ts';
+import { failedChecks, type FuzzEnding } from '#features/fuzz/fuzz-conclusion.ts';
+import { rangeOf } from '#session/terminal/jobs/shards.ts';
 import { findingText } from '#features/fuzz/finding-text.ts';
 import { failedChecksText } from '#features/search/finding-text.ts';
 import type { Finding, JobProgress, JobResult } from '#features/search/job.ts';
@@ -146,6 +148,19 @@ export function summaryOf(
   };
 }
 
+export function endingOf(summary: FuzzSummary): FuzzEnding {
+  const { runs, findings, liveness, linearizability, sometimes, only, program, operations } = summary;
+  const { from, to } = rangeOf(summary.asked, summary.shard);
+  return {
+    ...{ runs, asked: to - from, live: liveness.met, histories: linearizability, sometimes, only },
+    failed: failedChecks(
+      findings.map(({ check }) => check),
+      summary.violations,
+    ),
+    program: program && { ...program, answered: operations?.answered ?? 0 },
+  };
+}
+
 export function operationsOf(invoked: number, answered: number): FuzzSummary['operations'] {
   return { invoked, answered, share: rounded(answered / (invoked || 1)) };
 }
@@ -196,7 +211,7 @@ export function describeSummary(summary: FuzzSummary): string {
         : `in ${seconds.toFixed(1)} s: ${perSecond.runs < 10 ? perSecond.runs.toFixed(1) : count(perSecond.runs)} runs and ${count(perSecond.events)} events a second`),
     ...(summary.only === undefined ? [] : [onlyText(summary.only, summary.violation)]),
     ...(summary.checksNotRun === undefined ? [] : [`Not run: ${summary.checksNotRun.join(', ')}.`]),
-    violations === 0 ? 'No check has failed.' : `A check has failed in ${count(violations)} of them.`,
+    ...(violations === 0 ? [] : [`A check has failed in ${count(violations)} of them.`]),
     ...(summary.findings.length === 0 ? [] : [failedChecksText(summary.findings.map(({ check }) => check))]),
     ...(program && operations
       ? [
@@ -219,7 +234,6 @@ export function describeSummary(summary: FuzzSummary): string {
       : [
           `Linearizability was checked in ${runsText(linearizability.checked)}; the search gave up on ${count(linearizability.unknown)}.`,
         ]),
-    ...(program && !complete ? ['Fuzzing ended early, so some checks may not have run.'] : []),
     ...(program && complete
       ? violations > 0
         ? []

@@ -10,6 +10,7 @@ import { fuzzCommand, type FuzzOptions } from '#features/fuzz/cli/fuzz/options.t
 import {
   describeFinding,
   describeSummary,
+  endingOf,
   findingLine,
   summaryOf,
   type FuzzSummary,
@@ -62,6 +63,7 @@ test('--list-mutants and --merge are parsed as separate commands', () => {
   expect(fuzzCommand.read(['--merge', 'a.json', 'b.json'])).toEqual({
     type: 'fuzz-merge',
     files: ['a.json', 'b.json'],
+    demands: expect.objectContaining({ requireComplete: true }),
     json: false,
   });
 });
@@ -150,11 +152,11 @@ describe('shards', () => {
       return path;
     });
     const printed = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-    await mergeShards({ type: 'fuzz-merge', files, json: true });
+    await mergeShards({ type: 'fuzz-merge', files, json: true, demands: {} });
     const [text] = printed.mock.calls[0]!;
     printed.mockRestore();
     rmSync(folder, { recursive: true });
-    expect(JSON.parse(String(text))).toMatchObject({ runs: 70, shard: null });
+    expect(JSON.parse(String(text))).toMatchObject({ runs: 70, shard: null, conclusion: { state: 'failed' } });
   });
 
   test.each([
@@ -211,9 +213,10 @@ describe('shards', () => {
     );
     const findings = ['P1a', 'Agreement'].map((check) => ({ ...finding, check, file: null, scenario: null }));
     expect(describeSummary({ ...summary, findings })).toContain('\nThe checks that failed: P1a, Agreement.\n');
-    expect(describeSummary({ ...summary, violations: 0 })).toContain('No check has failed.');
     expect(describeSummary({ ...summary, complete: false })).toContain(', of 70 asked for,');
-    const program = { command: './node', firstName: 1, faults: [] };
-    expect(describeSummary({ ...summary, program, complete: false })).toContain('some checks may not have run');
+  });
+
+  test('a shard owes only its own runs', () => {
+    expect(shards.map(({ summary }) => endingOf(summary).asked - summary.runs)).toEqual([0, 0, 0]);
   });
 });
