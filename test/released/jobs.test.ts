@@ -53,7 +53,10 @@ it.each([
 ])('%s shards merge to the released result', async (command, format, expected) => {
   const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
   // The comparison's file has a "never", which the release did not judge.
-  expect([merged.code, asReleased(withoutConclusion(merged.output))]).toEqual([command === 'compare' ? 7 : 0, read(expected)]);
+  expect([merged.code, asReleased(withoutConclusion(merged.output))]).toEqual([
+    command === 'compare' ? 7 : 0,
+    read(expected),
+  ]);
 });
 
 it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', SLOW, async (command, job) => {

@@ -5,11 +5,13 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { Incident } from '#cluster/checks/incident/incident.ts';
+import { realityOf } from '#cluster/checks/reality/verdict.ts';
 import { mainMessages } from '#entry/window/contract.ts';
 import { STRETCH_EVENTS } from '#cluster/events/overview.ts';
 import { readEvents } from '#cluster/events/packed-events.ts';
 import type { RunPlace } from '#cluster/setup/run.ts';
 import { brokenIn, gapsIn } from '#scenario/judge/expectation-findings.ts';
+import { imitationGaps } from '#scenario/judge/imitation.ts';
 import { decide } from '#scenario/judge/verdict.ts';
 import type { DatedExpectation, Exactness, TimelineMark, TimelineUpdate } from '#cluster/replay/timeline.ts';
 import { countUpTo } from '#util/bisect.ts';
@@ -62,7 +64,8 @@ export const useTimeline = defineStore('timeline', () => {
   const conclusion = computed(() => {
     const decided = expectations.value.filter(({ state }) => state !== 'open');
     const isOver = decided.length > 0 && decided.length === expectations.value.length;
-    const gaps = gapsIn(decided, isOver ? missed.value : []);
+    const reality = isOver && run.session ? realityOf(run.session.header, run.world?.exposure) : undefined;
+    const gaps = [...gapsIn(decided, isOver ? missed.value : []), ...imitationGaps(reality)];
     return decide({ failures: brokenIn(decided), gaps }, {}, 'every expectation is met', null);
   });
   /** The event count at which each conditional command of the script ran. */

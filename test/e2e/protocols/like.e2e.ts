@@ -30,6 +30,11 @@ test('real systems are started, compared and swept, with their own flags @slow',
   await person.choose(2, 'Shut down');
   await app.advance(0.3);
   await person.expectUp(2, false);
+  await person.show('Results');
+  const results = page.getByRole('group', { name: 'Results' });
+  await expect(results).toContainText('no figures: etcd refuses to start');
+  await button('Over time').click();
+  await expect(results).toContainText('No figures, because etcd refuses to start');
   await person.openSettings();
   await expect(page.getByRole('group', { name: 'Configuration of etcd' })).toContainText('--election-timeout=300');
 

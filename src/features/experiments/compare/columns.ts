@@ -81,7 +81,11 @@ function latencyColumn(
 
 /** A run that has met a known difference of its system has no figures. */
 function whileImitated(column: MeasureColumn): MeasureColumn {
-  return { ...column, value: (measured) => (measured.reality?.unimitated ? null : column.value(measured)) };
+  return {
+    ...column,
+    value: (measured) => (measured.reality?.unimitated ? null : column.value(measured)),
+    ...(column.isOpen && { isOpen: (measured) => !measured.reality?.unimitated && column.isOpen!(measured) }),
+  };
 }
 
 /** The columns of CSV and JSON files. Append new ones, because programs may read columns by position. */

@@ -2,8 +2,10 @@
  * The verdict on a cluster's many runs, for `compare --seeds` and sweeps. What must never happen is judged in each run.
  * Whether something does happen is a matter of the seed, so every other expectation is only counted.
  */
+import type { Reality } from '#cluster/checks/reality/verdict.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { expectsViolation, type Expectation } from '#scenario/expectations/expectations.ts';
+import { imitationGaps } from '#scenario/judge/imitation.ts';
 import { allFindings, type Failure, type Findings, type Gap } from '#scenario/judge/verdict.ts';
 import { plural } from '#util/plural.ts';
 import type { Judgement } from './measured.ts';
@@ -16,6 +18,7 @@ export interface JudgedRun {
   readonly violations: number;
   /** Absent in results of Synod 1.4 and earlier. */
   readonly judged?: Judgement | undefined;
+  readonly reality?: Reality | undefined;
 }
 
 export interface JudgedCluster {
@@ -75,6 +78,7 @@ export function clustersOf(
       seed,
       violations: measured[i]!.violations,
       judged: measured[i]!.judged,
+      reality: measured[i]!.reality,
     })),
   }));
 }
@@ -120,6 +124,8 @@ function findingsOf({ title, expected, runs }: JudgedCluster, isWhole: boolean):
   for (const text of about(
     ({ judged }) => judged?.unchecked && `what clients saw was not checked: ${judged.unchecked}`,
   ))
+    gaps.push({ text, requirement: 'requireComplete' });
+  for (const text of about(({ reality }) => imitationGaps(reality)[0]?.text))
     gaps.push({ text, requirement: 'requireComplete' });
   if (!list.some(isNever)) return { failures, gaps };
 

@@ -143,13 +143,14 @@ export class SweepResults {
   }
 
   /** Returns a point's finished runs. @param judgements the result of `#parsed` */
-  #runsAt(point: number, judgements: readonly Judgement[]): JudgedRun[] {
+  #runsAt(point: number, judgements: readonly Judgement[], realities: readonly Reality[] = []): JudgedRun[] {
     const { cells, seed, seeds } = this.sweep;
     const runs: JudgedRun[] = [];
     for (let nth = 0, at = point * WIDTH; nth < seeds; nth++, at += cells.length * WIDTH) {
       if (Number.isNaN(this.#rows[at + OPEN])) continue;
       const [violations, judged] = [this.#rows[at + VIOLATIONS]!, judgements[this.#rows[at + JUDGED]!]];
-      runs.push({ seed: seedAt(seed, nth), point: cells[point]!.start.title, violations, judged });
+      const reality = realities[this.#rows[at + REALITY]!];
+      runs.push({ seed: seedAt(seed, nth), point: cells[point]!.start.title, violations, judged, reality });
     }
     return runs;
   }
@@ -157,12 +158,12 @@ export class SweepResults {
   /** Judges the finished runs. An expectation needs evidence at some point of each cluster, and not at all of them. */
   verdict(): ManyRunsVerdict {
     const { cells, clusters, expected, warnings } = this.sweep;
-    const judgements = this.#parsed<Judgement>();
+    const [judgements, realities] = [this.#parsed<Judgement>(), this.#parsed<Reality>()];
     const verdict = judgeManyRuns(
       clusters.map((title, i) => ({
         title,
         expected: expected?.[i],
-        runs: cells.flatMap(({ cluster }, point) => (cluster === i ? this.#runsAt(point, judgements) : [])),
+        runs: cells.flatMap(({ cluster }, point) => (cluster === i ? this.#runsAt(point, judgements, realities) : [])),
       })),
       this.runs === runCount(this.sweep),
     );
@@ -225,7 +226,9 @@ export class SweepResults {
     const hits = clusters.map((): RegionHit[] => []);
     let earlier = 0;
     for (let run = 0; run < runCount(this.sweep); run++) {
-      if (!Number.isNaN(this.#rows[run * WIDTH + OPEN]) && Number.isNaN(this.#rows[run * WIDTH + DECIDED])) earlier++;
+      // A run without figures has no `decided` either, but it has a judgement.
+      const lacks = (field: number): boolean => Number.isNaN(this.#rows[run * WIDTH + field]);
+      if (!lacks(OPEN) && lacks(DECIDED) && lacks(JUDGED)) earlier++;
       const { cluster, start } = cells[run % cells.length]!;
       masks[cluster]! |= this.#rows[run * WIDTH + BIASED]!;
       start.header.regions?.forEach(({ name: region }, i) => {

@@ -51,7 +51,9 @@ export function resultsLines(periods: readonly Period[], protocol: AnyProtocol, 
         : []),
       ...(hasHeading ? wrap(`${from.padEnd(indent)}${period.title}:`, indent) : []),
       ...(fits ? [] : wrap(start, indent)),
-      ...(columnsOf(noted) <= COLUMNS_MAX ? [noted] : [row, ...wrap(`${blank}${GAP}(${note})`, indent + 3)]),
+      ...(columnsOf(noted) <= COLUMNS_MAX
+        ? [noted]
+        : [...(row.trim() === '' ? [] : [row]), ...wrap(`${blank}${GAP}(${note})`, indent + 3)]),
     ];
   }
 

@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { fuzzJob } from '#features/fuzz/fuzz-job.ts';
+import { runJobInline } from '#test/support/jobs.ts';
 import { violationText } from '#protocols/violation-text.ts';
 import { useActions } from '#renderer/actions/actions.ts';
 import LabChip from '#renderer/features/fuzz/LabChip.vue';
@@ -62,6 +64,23 @@ const count = (name: string) =>
     .find((each) => each.querySelector('dt')!.textContent === name)!
     .querySelector('dd')!.textContent;
 
+/** The runs of the full plan change as Synod grows. */
+function seedWithoutDecision(): number {
+  for (let seed = 1; ; seed++) {
+    const request = {
+      type: 'fuzz',
+      protocol: 'paxos',
+      mutant: null,
+      plan: 'full',
+      runs: 1,
+      seed,
+      shrink: false,
+    } as const;
+    if (runJobInline(fuzzJob(request)).result.sometimes.some(({ name, seen }) => name === 'chosen' && !seen))
+      return seed;
+  }
+}
+
 describe('the fuzzer', () => {
   it("the fuzzer starts with the form's values, and reports when it finds no violation", SLOW, async () => {
     await open();
@@ -77,6 +96,15 @@ describe('the fuzzer', () => {
     expect([...document.querySelectorAll('.sometimes li')].map(({ textContent }) => textContent)).toContain(
       'Chosenseen',
     );
+  });
+
+  it('a job in which nothing was decided is incomplete', SLOW, async () => {
+    await open();
+    await type('Runs', '1');
+    await type('First seed', String(seedWithoutDecision()));
+    await start();
+    await work();
+    expect(verdict()).toMatch(/^Incomplete.*nothing was decided in any run/);
   });
 
   it('the fuzzer form rejects an invalid number, and restores a stored one', SLOW, async () => {

@@ -29,6 +29,7 @@ import type { ClusterVerdict } from '#features/experiments/compare/run/cluster-j
 import { clustersOf, sharesOf } from '#features/experiments/compare/many-runs.ts';
 import { csvOf } from '#util/csv.ts';
 import { latencyText } from '#util/format.ts';
+import type { Measured } from '#features/experiments/compare/measured.ts';
 import { targetCounts } from '#features/experiments/compare/caveats.ts';
 import { printableLine } from '#util/printable.ts';
 import { singleRunNotes, type RepeatSummary } from '#features/experiments/compare/summary.ts';
@@ -98,7 +99,7 @@ export function runsJson(
         protocol,
         mutant,
         columns: Object.fromEntries(columns.map((column) => [column.id, column.value(measured)])),
-        ...measured,
+        ...shown(measured),
         periods: periodsJson(periods, protocolOf(start.header)),
         digest,
         expectations,
@@ -124,8 +125,14 @@ export function runsJson(
     .join('');
 }
 
+/** Leaves out the figures of a run that has met a known difference of its system. */
+function shown(measured: Measured): Partial<Measured> {
+  const { at, events, violations, judged, reality } = measured;
+  return reality?.unimitated ? { at, events, violations, ...(judged && { judged }), reality } : measured;
+}
+
 export function seedJson({ seed, measured }: SeedResult, titles: readonly string[]): string {
-  return `${JSON.stringify({ type: 'seed', seed, runs: measured.map((one, i) => ({ title: titles[i], ...one })) })}\n`;
+  return `${JSON.stringify({ type: 'seed', seed, runs: measured.map((one, i) => ({ title: titles[i], ...shown(one) })) })}\n`;
 }
 
 export function spreadsText(

@@ -1,4 +1,5 @@
 /** Judges one compared cluster as `synod run` judges a run. */
+import { realityOf } from '#cluster/checks/reality/verdict.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { InlineCluster } from '#cluster/inline/inline.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
@@ -7,6 +8,7 @@ import type { RunHeader } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { gapsIn } from '#scenario/judge/expectation-findings.ts';
+import { imitationGaps } from '#scenario/judge/imitation.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
 import { allFindings, type Findings } from '#scenario/judge/verdict.ts';
@@ -50,8 +52,10 @@ export class ClusterJudge {
     judge.expectations.checkReplies();
     const { expectations, history, warnings } = judge.verdict();
     const unrun = unrunCommands(scheduler, scheduler.scriptProgress(), now);
+    const { failures, gaps } = judge.findings(world.violations, this.#script.missed(unrun));
     return {
-      ...judge.findings(world.violations, this.#script.missed(unrun)),
+      failures,
+      gaps: [...gaps, ...imitationGaps(realityOf(this.#header, world.exposure))],
       warnings: [...scheduler.refused.map(refusalText), ...unrun.conditional, ...this.#script.list(unrun), ...warnings],
       expectations,
       wrongReplies: history?.verdict === 'violation' ? history.why : null,

@@ -225,9 +225,26 @@ describe('a difference that is not imitated', () => {
     [{ commands: ERASE, like: 'zookeeper' }, 'erased disk'],
     [{ native: { 'election-timeout': 300 } }, 'refuses to start'],
   ])('leaves a comparison without figures: %j', (fields, what) => {
-    const measured = play(fields).measured();
-    expect(imitationGaps(measured.reality)).toMatchObject([{ text: expect.stringContaining(what) }]);
+    const run = play(fields);
+    const measured = run.measured();
+    expect(run.verdict().gaps).toMatchObject([{ text: expect.stringContaining(what) }]);
     expect(sweepColumns.filter((column) => column.value(measured) !== null)).toEqual([]);
+  });
+
+  test('leaves a sweep incomplete, and its other points with their figures', () => {
+    const vary = { 'native.election-timeout': [300, 1000] };
+    const sweep = sweepIn(textOf({ commands: [], until: '2 s' }), 'a.yaml', { vary, seeds: 1 });
+    const results = new SweepResults(sweep);
+    for (const [i, { start }] of sweep.cells.entries()) {
+      const run = new ComparedCluster({ ...start, expected: null });
+      run.runUntil(sweep.until);
+      results.addMeasured(i, run.measured());
+    }
+    expect(results.verdict().gaps).toMatchObject([{ text: expect.stringMatching(/refuses to start.*1 of 2 runs/) }]);
+    expect(results.report(columnNamed('decisions')).points.map(({ statistics }) => statistics === null)).toEqual([
+      true,
+      false,
+    ]);
   });
 
   test('is not one that only rounds a timer', () => {
