@@ -21,6 +21,8 @@ export function historySvg(
   faults: readonly FaultSpan[],
   verdict: LinearizabilityVerdict,
   placeText: HistoryDrawing['placeText'],
+  /** Replaces the caption's verdict, if an order does not make the history pass. */
+  incomplete?: string,
 ): string {
   const picture = layOut(history, faults);
   const failure = verdict.type === 'violation' ? verdict.failure : null;
@@ -30,7 +32,7 @@ export function historySvg(
   const { from, to, drawn } = drawnRange(picture, partial?.blocked ?? null, leading);
   const view = viewOf(picture, from, to);
   const texts = [
-    verdictText(verdict, history.guarantee),
+    incomplete ?? verdictText(verdict, history.guarantee),
     ...(partial === null ? [] : [failureText(history.calls, partial)]),
     // A bar may be too short for its label, or lie before the part that is drawn.
     ...leading.map((index) => `It clashes with ${callText(history.calls[index]!)}`),

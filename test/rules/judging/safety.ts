@@ -128,7 +128,7 @@ export const safety: RuleTable = {
     },
     {
       rule: 'an undecided history is no pass',
-      edit: ["verdict.type === 'unknown' ?", 'false ?'],
+      edit: ["verdict.type === 'unknown' ||", 'false ||'],
       test: ['unit/session/terminal/program/outcome.test.ts', 'an undecided history is no pass'],
     },
   ],

@@ -145,13 +145,15 @@ async function search(
 /** Saves the picture, if a path is given. Returns a warning if there is nothing to draw. */
 export async function saveHistorySvg(
   path: string | null,
-  { history, faults, verdict }: JudgedHistory,
+  { history, faults, verdict, conclusion }: JudgedHistory,
   save = saveFile,
 ): Promise<string[]> {
   if (path === null) return [];
   if (verdict === null) return [`${path} was not written: there is nothing to draw`];
+  const gaps = [...conclusion.missing, ...conclusion.accepted];
+  const incomplete = verdict.type === 'linearizable' && gaps.length > 0 ? `Incomplete: ${gaps[0]}` : undefined;
   try {
-    await save(path, historySvg(history, faults, verdict, tickText), 'picture');
+    await save(path, historySvg(history, faults, verdict, tickText, incomplete), 'picture');
     return [];
   } catch (error) {
     throw error instanceof WriteError && !error.isSystem

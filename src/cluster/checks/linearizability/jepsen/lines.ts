@@ -31,6 +31,7 @@ export interface TableRow {
   /** What stands before the process, such as a log's time and level. */
   readonly prefix: string;
   readonly process: string;
+  readonly isNemesis: boolean;
   readonly type: string;
   readonly f: string;
   /** The value, and perhaps an error. */
@@ -74,8 +75,8 @@ export function sortLines(lines: readonly string[], name: string): SortedLines {
       if (ROW_START.test(rest) || ROW_REMAINS.test(prefix)) refuse(`this line holds two operations. ${ROW_FORM}`);
       if (boundary !== null && !isInAnalysis)
         refuse(`this belongs to another test than the rows before line ${boundary}. Give one test's history`);
-      rows.push({ line: at + 1, prefix, process, type, f, rest, isInAnalysis });
-      const isNemesis = process.endsWith('nemesis');
+      const isNemesis = Number.isNaN(Number(process));
+      rows.push({ line: at + 1, prefix, process, isNemesis, type, f, rest, isInAnalysis });
       if (!isNemesis && !isInAnalysis) model = match;
       writer = isNemesis || /\S\s+[^\s\]]*\p{L}/u.test(rest) ? 'error' : 'row';
       continue;

@@ -21,12 +21,11 @@ export function readTable(text: string, name: string): Table {
   const read = new Set<string>();
   const crashed = new Map<string, number>();
   for (const row of rows) {
-    const { line, prefix, process, type, f } = row;
+    const { line, prefix, process, isNemesis, type, f } = row;
     const refuse = (message: string): never => {
       throw runFileError(name, line, message);
     };
     // The table has no times, so the nemesis cannot be drawn, and its values need not be EDN.
-    const isNemesis = process.endsWith('nemesis');
     const [value, error] = isNemesis ? ['', ''] : columnsOf(row, refuse);
     const entry = `{:process ${process} :type :${type} :f ${JSON.stringify(f)}`;
     // The analysis shows a read's result in its invocation too.

@@ -68,6 +68,13 @@ describe('synod check', () => {
     }
   });
 
+  it('synod check --svg does not call an incomplete history linearizable', async () => {
+    const svg = join(folder, 'incomplete.svg');
+    await checked(write('info'), { svg });
+    expect(readFileSync(svg, 'utf8')).toContain('Incomplete: no operation succeeded');
+    expect(readFileSync(svg, 'utf8')).not.toContain('Linearizable');
+  });
+
   it('synod check says that nobody had written a value, and names --initial only for the first operation', async () => {
     const early = noted('c1 1- put x = 7; c2 2-3 get x: 3; c3 4-5 put x = 3: done');
     const { printed } = await checked(early);
