@@ -7,7 +7,15 @@ import { isClient, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { EMPTY_SORTED, getSorted, withSorted } from '#util/sorted-map.ts';
 import type { ProgramEffects } from '../messages.ts';
 import type { PuppetTurn } from '../turn.ts';
-import { labelEffect, labelIn, mainLabel, type BallotLabel, type Label, type LearnedLabel } from './label.ts';
+import {
+  labelEffect,
+  labelIn,
+  mainLabel,
+  skipsPhaseOne,
+  type BallotLabel,
+  type Label,
+  type LearnedLabel,
+} from './label.ts';
 import { beginStep, noteSaid, promiseCounted, skipsItself, unsay } from './own-acceptor.ts';
 import { voteAnnounced, voteCounted, voteReported } from './own-acceptor.ts';
 import { isEarly, learn, restartSlots, say } from './slots.ts';
@@ -146,6 +154,9 @@ function labelsOf(effect: ProgramEffects[number]): readonly Label[] {
 function record({ state, port, out }: PuppetTurn, label: Label): void {
   const { paxos, facts } = port.shared;
   out.push(labelEffect(label));
+  // The lowest ballot needs no promises, so its proposal is checked without any.
+  if (label.is === 'accept' && skipsPhaseOne(label) && !facts.checked.includes('ProposalSafe'))
+    facts.checked = [...facts.checked, 'ProposalSafe'];
   if (paxos.seen.includes(label.is) || 'inferred' in label) return;
   paxos.seen = [...paxos.seen, label.is];
   facts.checked = [...new Set([...facts.checked, ...labelChecksMade(paxos, state.setup.config)])];

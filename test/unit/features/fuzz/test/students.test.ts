@@ -69,6 +69,10 @@ it('a step does not get a proposer to send a dropped message again', () => {
   expect(played(trace, []).steps.at(-1).outcome).toContain('no prepare of ballot 1.1 is on its way');
 });
 
+it('a run that only uses the lowest ballot needs no labelled promise', () => {
+  expect(played(traceOf('n1 proposes red\nall talk'), decreeShapes['a lowest ballot']).exitCode).toBe(0);
+});
+
 describe('a safe departure from the textbook', () => {
   const TOLD = `n1 prepares 1 for red with n1, n2
     n1 sends accept to n1, n2
