@@ -77,6 +77,10 @@ export const safeDepartures = {
     ['this.promises.set(acceptor, vote);', 'this.promises.set(acceptor, vote);\nif (vote) (this.heard ??= []).push(vote);'],
     [ADOPT, '[...(this.heard ?? [])]'],
   ],
+  'accepts the learned value in any ballot': [
+    ['this.learn(value);', 'this.learn((this.decision = value));'],
+    ['on_accept({ ballot, value }, proposer) {', "on_accept({ ballot, value }, proposer) { if (value === this.decision && compare(ballot, this.vote?.ballot ?? [0, 0]) < 0) return this.broadcast({ type: 'accepted', ballot, value });"],
+  ],
   'remembers its own last proposal': [
     [ADOPT, '[this.last, ...this.promises.values()].filter(Boolean)'],
     [ACCEPT, `this.last = { ballot, value: highest?.value ?? this.wanted }; ${ACCEPT}`],

@@ -21,7 +21,7 @@ import {
   type InstanceHistory,
   type Quorum,
 } from './rules.ts';
-import { decidesOnce, isSafeProposal, isSafeReport, isSafeVote } from './safe-departures.ts';
+import { decidesOnce, isSafeProposal, isSafeReport, repeatsDecision } from './safe-departures.ts';
 import { labelChecks, type LabelCheck } from './unchecked.ts';
 
 /** Every field is immutable, so a shallow copy forks the facts. */
@@ -142,7 +142,9 @@ function onMessage(facts: LabelFacts, at: LabelAt): Findings {
     return {
       // A vote from before a crash is not new, and neither is one that is inferred afterwards.
       PromiseKept:
-        label.how === 'saved' || label.inferred === 'in time' ? null : unless(isSafeVote, promiseKept(history, at)),
+        label.how === 'saved' || label.inferred === 'in time'
+          ? null
+          : unless(repeatsDecision, promiseKept(history, at)),
       OneValuePerBallot: oneValuePerBallot(history, at),
       Agreement: countVote(facts, at),
     };
@@ -172,7 +174,7 @@ function onLearned(facts: LabelFacts, at: LabelAt<LearnedLabel>): Findings {
   const { instance, value } = at.label;
   const history = historyOf(facts, instance);
   const first = history.learned ?? at;
-  change(facts, instance, { learned: first });
+  change(facts, instance, { learned: first, learners: [...new Set([...history.learners, at.node])] });
   const action = ({ node, label }: typeof at): string => `${nameOf(node)} learned ${quotedValue(label.value)}`;
   const isValid = !facts.instances || history.asked.includes(value);
   return {

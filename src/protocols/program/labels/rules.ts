@@ -28,6 +28,8 @@ export interface InstanceHistory {
   /** The first proposal whose ballot is stated to be the lowest. */
   readonly lowest: LabelAt | null;
   readonly learned: LabelAt<LearnedLabel> | null;
+  /** The nodes that have learned a value. */
+  readonly learners: readonly NodeId[];
   readonly asked: readonly string[];
 }
 
@@ -41,6 +43,7 @@ export const NO_HISTORY: InstanceHistory = {
   chosen: EMPTY_SORTED,
   lowest: null,
   learned: null,
+  learners: [],
   asked: [],
 };
 

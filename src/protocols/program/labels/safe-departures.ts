@@ -13,9 +13,9 @@ export function decidesOnce({ proposals }: InstanceHistory): boolean {
   return findLastSorted(proposals)?.every(({ label }) => !label.register) ?? false;
 }
 
-/** A vote for the chosen value is harmless in any ballot. */
-export function isSafeVote({ chosen }: InstanceHistory, { label }: LabelAt): boolean {
-  return getSorted(chosen, label.value!) !== undefined;
+/** The chosen value is harmless in any ballot. A node that has not learned it could only be right by luck. */
+export function repeatsDecision({ chosen, learners }: InstanceHistory, { node, label }: LabelAt): boolean {
+  return learners.includes(node) && getSorted(chosen, label.value!) !== undefined;
 }
 
 /** A promise may report more than the acceptor's own vote, as when it stores a decision or a vote that it has heard of. */
@@ -34,9 +34,9 @@ export function isSafeReport(history: InstanceHistory, at: LabelAt): boolean {
  * A proposer may know more than one quorum of promises tells it: the decision, or a vote from an earlier attempt.
  * @param size the quorum of phase 1
  */
-export function isSafeProposal(history: InstanceHistory, { label }: LabelAt, size: number): boolean {
-  const { value, ballot } = label;
-  if (getSorted(history.chosen, value!) !== undefined) return true;
+export function isSafeProposal(history: InstanceHistory, at: LabelAt, size: number): boolean {
+  if (repeatsDecision(history, at)) return true;
+  const { value, ballot } = at.label;
   const promises = inBallot(history.promises, ballot);
   const highestFor = (labels: ByBallot): string => {
     const found = findLastSorted(

@@ -86,7 +86,15 @@ describe('a safe departure from the textbook', () => {
     n2 prepares 3 for green with n3
     n2 prepares 4 with n1, n2`;
 
+  const LATE = `n1 prepares 1 for red with n1, n2
+    n1 sends accept to n1
+    n3 prepares 2 for blue with n3, n1
+    n3 sends accept to n3, n1
+    n3 learns red
+    n1 sends accept to n3`;
+
   it.each([
+    ['accepts the learned value in any ballot', LATE, 'PromiseKept'],
     ['stores a decision as its vote', TOLD, 'PromiseTruthful'],
     ['reports a decision above every ballot', TOLD, 'PromiseTruthful'],
     ['remembers the highest vote of its earlier ballots', REMEMBERED, 'ProposalSafe'],
