@@ -1,6 +1,6 @@
 /**
- * Vue, as compiled templates import it (build/vue-plugin.mjs). Every `{{ text }}` and every tooltip passes through here,
- * so no component has to escape the control characters in a user's values, names and notes.
+ * Vue, as compiled templates import it (build/vue-plugin.mjs). Every `{{ text }}` and every element's tooltip passes
+ * through here, so that the control characters in a user's values, names and notes are escaped in one place.
  */
 import {
   createElementBlock as vueElementBlock,

@@ -13,7 +13,6 @@ import { runNotes } from './notes.ts';
 import { scriptOf, TRACE_SEED_DEFAULT } from './trace/trace.ts';
 import { checkProgramScript, type StartedProgram } from './program.ts';
 import { forWorkload } from './workload.ts';
-import { withoutHome } from '#util/home-folder.ts';
 
 export interface ScenarioRun {
   readonly title: string;
@@ -37,7 +36,7 @@ export function scenarioRun(
   seed: number,
   program?: StartedProgram,
 ): ScenarioRun {
-  const scenario = program ? forWorkload(read, { ...program, command: withoutHome(program.command) }) : read;
+  const scenario = program ? forWorkload(read, program) : read;
   if (scenario.program !== undefined && program === undefined)
     throw new Refusal(
       `“${scenario.title}” runs a program, and only built-in protocols can be compared, swept or graded. Use synod run or synod app`,

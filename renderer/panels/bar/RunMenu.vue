@@ -8,6 +8,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
+import { visibleText } from '#util/printable.ts';
 import ActionItem from '../../components/ActionItem.vue';
 import { actionInPlaceOf, featureMenuEntries } from '../../lib/installed-features.ts';
 import { useFiles } from '../../stores/files.ts';
@@ -43,7 +44,7 @@ const title = computed(() => {
     <h1 class="heading">
       <DropdownMenuTrigger
         class="button ghost title"
-        :title="[title, files.name, files.edited && 'edited'].filter(Boolean).join(', ')"
+        :title="visibleText([title, files.name, files.edited && 'edited'].filter(Boolean).join(', '))"
       >
         <span v-if="!ui.slim || files.name === ''" class="truncate">{{ title }}</span>
         <span v-if="files.name !== ''" class="file truncate small-print">{{ files.name }}</span>

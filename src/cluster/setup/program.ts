@@ -6,7 +6,6 @@ import { program } from '#protocols/program/machine.ts';
 import type { Command } from '../commands/commands.ts';
 import { createHeader, type Run, type RunHeader } from './run.ts';
 import { decidingProgram } from '#protocols/program/labels/machine.ts';
-import { withoutHome } from '#util/home-folder.ts';
 
 /**
  * The default network for programs. Their timeouts assume real networks, so at the usual 500 ms latency many would
@@ -25,14 +24,7 @@ type ProgramHeaderOptions = Parameters<typeof createHeader>[1] &
   Partial<Pick<ProgramConfig, 'firstName'>>;
 
 /** Creates a header with defaults that suit programs. @throws ProtocolError naming the field that is wrong */
-export function programHeader({
-  command: typed,
-  mode,
-  firstName,
-  instances,
-  ...choices
-}: ProgramHeaderOptions): RunHeader {
-  const command = withoutHome(typed);
+export function programHeader({ command, mode, firstName, instances, ...choices }: ProgramHeaderOptions): RunHeader {
   if (instances !== undefined)
     return createHeader(decidingProgram, {
       ...choices,

@@ -38,7 +38,6 @@ import { applyPresets, presetChoiceOf } from '#cluster/setup/presets.ts';
 import { longestRoundTrip } from '#cluster/setup/timer-presets.ts';
 import { acceptedNetwork, withoutIdle } from './without-idle.ts';
 import { writtenPlace } from '../notes.ts';
-import { withoutHome } from '#util/home-folder.ts';
 
 interface ScenarioNotes {
   /** 1 to 120 characters. */
@@ -171,11 +170,7 @@ function headOf(header: RunHeader): ScenarioFields {
     : {};
   const usualNetwork = program ? programNetwork : defaultNetwork();
   return {
-    ...(program
-      ? { program: withoutHome(program.command) }
-      : like === undefined
-        ? { protocol: protocol.name }
-        : { like }),
+    ...(program ? { program: program.command } : like === undefined ? { protocol: protocol.name } : { like }),
     mutant,
     checks: header.checks,
     nodes: nodes.length,

@@ -27,8 +27,8 @@ import { askForPath, RUN_FILTER, type FileAccess, type FileFilter } from './file
 import { turn } from '#util/system/turn.ts';
 import { livePage, spoilerWarnings } from './live-page.ts';
 import type { DocumentOpener } from './document-readers.ts';
-import { publicFile } from './public-file.ts';
-import { isSameCommand } from '#util/home-folder.ts';
+import { publicFile, withPrivateCommand } from './public-file.ts';
+import { isSameCommand } from '#util/system/home-folder.ts';
 
 /** Formats that share an extension need different default names. */
 const NAME_SUFFIXES: { readonly [format: string]: string } = {
@@ -145,7 +145,7 @@ export class Files {
     return this.#saveAs('Save as Scenario', title, SCENARIOS, async (path) => {
       const { run, end, tree, extras } = await document.contents();
       const around = tree.branches.find(({ id }) => id === tree.front)!.written ?? {};
-      return toScenario(run, {
+      return toScenario(withPrivateCommand(run), {
         written: around,
         title: (title || withoutExtension(document.path ?? path)).slice(0, RUN_TITLE_MAX),
         until: Math.max(1, end.at),
@@ -240,7 +240,10 @@ export class Files {
     ) {
       return `synod run --protocol ${protocol} --nodes ${nodes.length} --seed ${seed} --until ${until / 1_000_000}`;
     }
-    const scenario = toScenario(run, { title: (document.title || 'Synod').slice(0, RUN_TITLE_MAX), until });
+    const scenario = toScenario(withPrivateCommand(run), {
+      title: (document.title || 'Synod').slice(0, RUN_TITLE_MAX),
+      until,
+    });
     // The scenario cannot end the here-document early: its free text always follows a key or is indented, so no line
     // equals the terminator.
     if (this.#info.platform.startsWith('win32'))

@@ -5,8 +5,10 @@ import { withoutBom } from '#cluster/run-file/run-file.ts';
 import { sealText } from '#cluster/run-file/sealed-text.ts';
 import { withoutComment } from '#cluster/step-syntax/words.ts';
 import { publicText } from '#scenario/writing/public-text.ts';
-import { withoutHome } from '#util/home-folder.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 import type { SourceFile } from '../run/run-start.ts';
+import type { Run } from '#cluster/setup/run.ts';
+import { programOf } from '#protocols/program/config.ts';
 
 /** The parts of a valid run file's JSON that can name the user. */
 export interface RunJson {
@@ -51,4 +53,11 @@ export function editCommand(run: RunJson, edit: (command: string) => string): vo
   if (!JSON.stringify(run).includes('"type":"configure"')) return;
   for (const branch of [run, ...(run.branches ?? [])]) branch.digest = null;
   delete run.marks;
+}
+
+/** Returns a run to be written as a scenario, with `~` for the home folder in its program's command. */
+export function withPrivateCommand(run: Run): Run {
+  const program = programOf(run.header);
+  if (program === null) return run;
+  return { ...run, header: { ...run.header, config: { ...program, command: withoutHome(program.command) } } };
 }

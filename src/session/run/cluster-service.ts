@@ -26,7 +26,7 @@ import { TaskCancelledError, Tasks } from '../tasks.ts';
 import type { SystemFailure } from '#util/system-failure.ts';
 import { turn } from '#util/system/turn.ts';
 import type { Send } from '../contract/channels.ts';
-import { isSameCommand } from '#util/home-folder.ts';
+import { isSameCommand } from '#util/system/home-folder.ts';
 
 export interface ServiceOptions {
   readonly engine: Engine;

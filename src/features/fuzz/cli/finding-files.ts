@@ -10,7 +10,7 @@ import { finish, replayTo } from '#cluster/inline/replay.ts';
 import { systemCode, systemFault } from '#util/system/system-errors.ts';
 import { makeWorkFolder } from '#util/system/work-folder.ts';
 import { saveFinding } from '#session/terminal/files/result-files.ts';
-import { withoutHome } from '#util/home-folder.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 export const TEMPORARY = Symbol('a new temporary folder');
 

@@ -26,6 +26,7 @@ import { wallClockFaults } from '../test/stages.ts';
 import type { TestRequest } from '../test/test.ts';
 import { runUpTo } from '#cluster/world/place.ts';
 import type { JobStartOptions } from '#features/search/window/futures.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 export const LAB_UPDATE_INTERVAL_MS = 100;
 
@@ -105,7 +106,7 @@ export class Lab {
     // A lab's election finding has no clients either, but its test needs them.
     const isAlone = header.clients === 0 && mode === 'lock-step' && goLabOf(launch.command) === null;
     const workload = instances === undefined ? isAlone && ({ clients: 0 } as const) : { instances };
-    const program = { command: launch.command, firstName: config.firstName, faults, ...workload, ...tcp };
+    const program = { command: withoutHome(launch.command), firstName: config.firstName, faults, ...workload, ...tcp };
     // A program that was started with one server may not support a larger cluster.
     const size = header.nodes.length === 1 && { nodes: 1 };
     return { target: { protocol: PROGRAM, mutant: null, ...size, program }, mode, launch };

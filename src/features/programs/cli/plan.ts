@@ -8,16 +8,13 @@ import { UsageError } from '#session/terminal/options/values.ts';
 import type { ParsedRunOptions } from '#session/terminal/run/definition.ts';
 import { plainRun } from '#session/terminal/run/plan.ts';
 import type { ProgramLaunch } from './launch.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 const NODES_DEFAULT = 3;
 
 /** How a program is run, before a probe has shown its mode. */
-export function programPlan(
-  { command }: ProgramLaunch,
-  read: ReadScenario | null,
-  seed: number,
-  options: ParsedRunOptions,
-) {
+export function programPlan(launch: ProgramLaunch, read: ReadScenario | null, seed: number, options: ParsedRunOptions) {
+  const command = withoutHome(launch.command);
   const { clients } = options;
   const transport = options.transport ?? 'packets';
   const nodes = read?.nodes ?? options.nodes ?? NODES_DEFAULT;

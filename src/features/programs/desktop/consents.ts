@@ -10,7 +10,7 @@ import type { KnownProgram } from '../window/contract.ts';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { saveText } from '#util/system/write-file.ts';
 import { fingerprintOf } from './fingerprint.ts';
-import { isSameCommand } from '#util/home-folder.ts';
+import { isSameCommand } from '#util/system/home-folder.ts';
 
 const REMEMBERED_MAX = 30;
 const SCENARIOS_MAX = 100;

@@ -9,7 +9,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import type { AllowedLaunch } from '#cluster/threads/messages.ts';
 import { goLabOf } from '#protocols/program/go-lab/command.ts';
 import { anchorPaths, filesNamedBy } from '../processes/shell-command.ts';
-import { pathWithHome } from '#util/home-folder.ts';
+import { pathWithHome } from '#util/system/home-folder.ts';
 
 const ENTRIES_MAX = 5000;
 /** Once this much has been read, a file's size and times stand for its contents. */

@@ -4,7 +4,7 @@ import type { Run, RunHeader } from '#cluster/setup/run.ts';
 import { programOf, type ProgramTraits } from '#protocols/program/config.ts';
 import { rerunScript } from '#scenario/writing/rerun-script.ts';
 import { CommandError } from '#cluster/commands/command-error.ts';
-import { withoutHome } from '#util/home-folder.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 /** @throws CommandError if the program has changed its workload, so that the run's requests no longer fit it */
 export function rerunHeader(run: Run, traits: ProgramTraits, written?: Written): RunHeader {

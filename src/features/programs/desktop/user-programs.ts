@@ -27,7 +27,7 @@ import { splitInstants } from '#scenario/writing/rerun-script.ts';
 import { momentText } from '#util/format.ts';
 import { StartFailure } from '../processes/probe.ts';
 import { ProgramStartError } from '#session/run/program-start-error.ts';
-import { isSameCommand } from '#util/home-folder.ts';
+import { isSameCommand, withoutHome } from '#util/system/home-folder.ts';
 
 type StartChoices = Omit<ProgramOutput<'program:start'>, 'id'>;
 type NodeNaming = Pick<ProgramScenario, 'nodes' | 'firstName'>;
@@ -125,7 +125,7 @@ export class UserPrograms {
       ...pace.header,
       ...(clients !== undefined && { clients }),
       ...(network && { network: completeNetwork(network) }),
-      command: launch.command,
+      command: withoutHome(launch.command),
       ...traits,
     });
     return this.#parts.service.begin({ title: '', header, launch, ...pace.playback });
@@ -192,7 +192,7 @@ ${scenario.text}`);
       : orCancel(await this.#askConsent({ command: scenario.command, cwd: dirname(scenario.path) }, false, key));
     const { launch } = allowed;
     return {
-      ...scenario.start({ command: launch.command, ...(await this.#probe(launch, scenario, allowed)) }),
+      ...scenario.start({ command: withoutHome(launch.command), ...(await this.#probe(launch, scenario, allowed)) }),
       launch,
     };
   }

@@ -12,7 +12,7 @@ import { labOverlay, MAIN_PACKAGE, moduleFileOf, moduleOverlay, usesCrypto, type
 import { runtimeOverlay } from './runtime.ts';
 import { findGo, runGo, type Toolchain } from './toolchain.ts';
 import { computerFailure, failureCodeIn, failureWithCode } from '#util/system/computer-failures.ts';
-import { pathWithHome } from '#util/home-folder.ts';
+import { pathWithHome } from '#util/system/home-folder.ts';
 
 /** A first build compiles about this many packages. */
 const PACKAGES = 75;

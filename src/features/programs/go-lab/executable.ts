@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { cacheFolder } from '#util/system/cache-folder.ts';
 import { shellWord } from '#util/shell-word.ts';
 import { goLabOf, NO_SNAPSHOTS, type GoLab } from '#protocols/program/go-lab/command.ts';
-import { commandWithHome, pathWithHome } from '#util/home-folder.ts';
+import { commandWithHome, pathWithHome } from '#util/system/home-folder.ts';
 
 const WINDOWS = process.platform === 'win32';
 

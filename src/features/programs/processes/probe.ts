@@ -15,7 +15,7 @@ import { startAdvice } from './start-advice.ts';
 import type { ProgramTraits } from '#protocols/program/config.ts';
 import { traitsOf } from '#protocols/program/traits.ts';
 import { storageFailure } from '#util/system/computer-failures.ts';
-import { withoutHome } from '#util/home-folder.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 const POLL_MS = 5;
 

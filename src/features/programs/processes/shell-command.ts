@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { findProgram } from './windows-program.ts';
-import { pathWithHome } from '#util/home-folder.ts';
+import { pathWithHome } from '#util/system/home-folder.ts';
 
 /** An operator, or a word with its quotes. */
 const TOKEN = /[;&|<>()\n]+|(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;&|<>()'"\\])+/g;

@@ -22,6 +22,7 @@ import {
 import { clientsOption, faultOptions, faultsOf, overTransport } from '../faults.ts';
 import { declareCommand } from '#session/terminal/options/parser.ts';
 import { batchOptions, checkMerge, checkSeeds, checkShard, shardFiles } from '#session/terminal/jobs/options.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 const FOR_PROGRAMS = ['firstName', 'clients', 'with', 'without', 'transport'] as const;
 /** Options that `--program` excludes. `--resume` is one because it cannot detect edits to the program. */
@@ -110,7 +111,12 @@ export const fuzzCommand = declareCommand(
       ...values,
       ...(command !== null && {
         program: overTransport(
-          { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
+          {
+            command: withoutHome(command),
+            firstName: firstName ?? 1,
+            faults: faultsOf(added, without),
+            ...clientsOption(command, clients),
+          },
           transport,
         ),
       }),

@@ -10,6 +10,7 @@ import {
   threads,
   threadsOf,
 } from '#session/terminal/options/shared.ts';
+import { withoutHome } from '#util/system/home-folder.ts';
 
 const RUNS_MAX = 1_000_000;
 
@@ -52,7 +53,12 @@ export const testDefinition = defineCommand(
     if (limit < min || limit > max)
       throw new UsageError((flag) => `${flag('seconds')} must be from ${min} to ${max}, not ${limit}`);
     const program = overTransport(
-      { command, firstName: firstName ?? 1, faults: faultsOf(added, without), ...clientsOption(command, clients) },
+      {
+        command: withoutHome(command),
+        firstName: firstName ?? 1,
+        faults: faultsOf(added, without),
+        ...clientsOption(command, clients),
+      },
       transport,
     );
     return {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { commandWithHome, withoutHome } from '#util/home-folder.ts';
+import { commandWithHome, withoutHome } from '#util/system/home-folder.ts';
 import { POSIX } from '#test/support/system.ts';
 
 const wordsOf = (line: string): string =>
