@@ -12,7 +12,9 @@ export const PAGE_SIZE = 64;
 /** The number of pages that a growing archive leaves expanded. */
 const RECENT_PAGES = 32;
 /** The same while old pages are rewritten. It is higher, so that pages in use are not compressed again and again. */
-const REWRITTEN_PAGES = 512;
+const REWRITTEN_PAGES = 128;
+/** The number of old pages that stay expanded after they were only read. */
+const RESTORED_PAGES = 32;
 /** The owner of a page that has not changed since it was expanded. */
 const ARCHIVED = {};
 
@@ -121,7 +123,10 @@ function pageAt<T>(paged: Paged<T>, number: number): Page<T> | undefined {
 
 function restore<T>(paged: Paged<T>, number: number): Page<T> | undefined {
   const page = archivedPage(paged, number);
-  if (page !== undefined) paged.pages.set(number, page);
+  if (page === undefined) return undefined;
+  const restored = [...paged.pages].filter(([, { owner }]) => owner === ARCHIVED);
+  if (restored.length >= RESTORED_PAGES) paged.pages.delete(restored[0]![0]);
+  paged.pages.set(number, page);
   return page;
 }
 

@@ -46,4 +46,6 @@ it('a fork of an archive copies no more as the archive grows', () => {
   for (let key = 5_000; key < 50_000; key++) setPaged(paged, key, key);
   expect(forkPaged(paged).pages.size).toBe(early);
   expect(forkPaged(paged).archived).toBe(paged.archived);
+  for (let key = 0; key < 50_000; key += PAGE_SIZE) expect(getPaged(paged, key)).toBe(key);
+  expect(paged.pages.size).toBeLessThanOrEqual(2 * early);
 });

@@ -194,10 +194,14 @@ function evictLowest<Tally extends { readonly ballot: number }>(of: Evicted<Tall
 
 /** Selects from a range of ballots the proposals that are some acceptor's last vote. */
 const lastVotesIn = sortedSelector<number, readonly Phase2Proposal<unknown>[]>((ballots) => {
-  const all = ballots.flat();
-  const last = new Set(new Map(all.flatMap((one) => one.acceptors.map((acceptor) => [acceptor, one]))).values());
-  return [all.filter((one) => last.has(one))];
+  const all = ([] as Phase2Proposal<unknown>[]).concat(...ballots);
+  const last = new Map<number, Phase2Proposal<unknown>>();
+  for (const one of all) for (const acceptor of one.acceptors) last.set(acceptor, one);
+  return [all.filter((one) => one.acceptors.some((acceptor) => last.get(acceptor) === one))];
 });
+
+/** Caches `lastVotesIn` for all evicted ballots, which nearly every search covers. */
+const allLastVotes = new WeakMap<object, unknown>();
 
 /** Returns an acceptor's highest vote below a ballot; `null` if there is none or it was forgotten. */
 export function lastVote<Value>(
@@ -213,8 +217,12 @@ export function lastVote<Value>(
   }
   // No evicted ballot is higher than one in the list.
   if (last !== null || older === null || older.keys.length === 0) return last;
-  const evicted = lastVotesIn(older, [-Infinity, below - 1]).flat() as Phase2Proposal<Value>[];
-  return evicted.findLast(({ acceptors }) => acceptors.includes(acceptor)) ?? null;
+  const isAboveEvicted = proposals.some(({ ballot }) => ballot < below);
+  if (isAboveEvicted && !allLastVotes.has(older)) allLastVotes.set(older, lastVotesIn(older, [-Infinity, Infinity]));
+  const [evicted] = (
+    isAboveEvicted ? allLastVotes.get(older) : lastVotesIn(older, [-Infinity, below - 1])
+  ) as Phase2Proposal<Value>[][];
+  return evicted!.findLast(({ acceptors }) => acceptors.includes(acceptor)) ?? null;
 }
 
 /** Whether an acceptor voted for a proposal, and for none later in time. */

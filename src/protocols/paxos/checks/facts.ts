@@ -230,6 +230,11 @@ export function votesBetween({ votes }: AcceptorFacts, low: Ballot, high: Ballot
     .sort((a, b) => a.seq - b.seq);
 }
 
+/** Returns a tally that must not be changed. */
+export function knownTally({ ballots }: InstanceFacts, ballot: Ballot, value: string): ValueTally | undefined {
+  return getSorted(ballots, rankKey(ballot))?.tallies.find((tally) => tally.value === value);
+}
+
 export function tallyFor(record: InstanceFacts, ballot: Ballot, value: string): ValueTally {
   const { tallies } = ballotOf(record, ballot);
   for (const tally of tallies) if (tally.value === value) return tally;

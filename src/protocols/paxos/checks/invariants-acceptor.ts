@@ -12,7 +12,7 @@ import { checkAgreement } from './invariants-learner.ts';
 import { checkOneValue } from './invariants-proposer.ts';
 import { formatVote } from '../machine/messages.ts';
 import type { Accepted, Promised } from '../machine/messages.ts';
-import { readRecord } from '../machine/state.ts';
+import { readRecord, type AcceptorSlot } from '../machine/state.ts';
 
 /**
  * Records a scenario's initial disk. Its promises and votes count as saved and sent, their ballots as prepared, and
@@ -37,17 +37,18 @@ export function onGiven(facts: PaxosFacts, seq: number, node: NodeId, records: r
 }
 
 export function onStart(facts: PaxosFacts, seq: number, node: NodeId, stored: readonly Saved[]): Violation | null {
-  const found = new Map<number, Ballot>();
+  const found = new Map<number, AcceptorSlot>();
   let violation: Violation | null = null;
   facts.incarnations[node] = (facts.incarnations[node] ?? 0) + 1;
   facts.rounds[node] = { round: 0, seq };
   for (const record of stored) {
     const fact = readRecord(record);
     if (fact.type === 'round') facts.rounds[node] = { round: fact.round, seq };
-    if (fact.type !== 'slot') continue;
-    const { instance, slot } = fact;
-    found.set(instance, slot.promised);
-    if (!isBallot(slot.acceptedBallot)) continue;
+    if (fact.type === 'slot') found.set(fact.instance, fact.slot);
+  }
+  const confirmed = confirmedVotes(facts, node, found);
+  for (const [instance, slot] of found) {
+    if (!isBallot(slot.acceptedBallot) || confirmed.has(instance)) continue;
     const known = instanceOf(facts, instance);
     if (known === null) continue;
     violation = both(
@@ -58,7 +59,7 @@ export function onStart(facts: PaxosFacts, seq: number, node: NodeId, stored: re
   for (const [instance, { acceptors }] of pagedEntries(facts.instances.records)) {
     const acceptor = acceptors[node];
     if (acceptor === undefined) continue;
-    const promised = found.get(instance) ?? NO_BALLOT;
+    const promised = found.get(instance)?.promised ?? NO_BALLOT;
     const { told, toldSeq } = acceptor;
     if (!sameBallot(acceptor.saved, promised)) findOnDisk(facts, seq, node, instance, promised);
     if (compareBallots(promised, told) >= 0) continue;
@@ -77,6 +78,17 @@ export function onStart(facts: PaxosFacts, seq: number, node: NodeId, stored: re
     );
   }
   return violation;
+}
+
+/** Returns the instances whose vote on disk is already certain. A restart leaves them shared with the checkpoints. */
+function confirmedVotes(facts: PaxosFacts, node: NodeId, disk: ReadonlyMap<number, AcceptorSlot>): Set<number> {
+  const confirmed = new Set<number>();
+  for (const [instance, { acceptors }] of pagedEntries(facts.instances.records)) {
+    const [acceptor, slot] = [acceptors[node], disk.get(instance)];
+    if (acceptor && slot && voteFor(acceptor, slot.acceptedBallot, slot.acceptedValue)?.certain)
+      confirmed.add(instance);
+  }
+  return confirmed;
 }
 
 function findOnDisk(facts: PaxosFacts, seq: number, node: NodeId, instance: number, promised: Ballot): void {

@@ -3,16 +3,21 @@ import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import type { Effect, NodeId } from '#protocols/kit/protocol.ts';
 import { isQuorum } from '#protocols/kit/votes/quorum.ts';
 import { allOf, violationOf } from '#protocols/kit/proofs/violation.ts';
-import { instanceOf, tallyFor } from './facts.ts';
-import type { InstanceFacts, PaxosFacts } from './facts.ts';
+import { getBounded } from '#util/bounded.ts';
+import { instanceOf, knownTally } from './facts.ts';
+import type { InstanceFacts, PaxosFacts, ValueTally } from './facts.ts';
 import { formatVote, quote } from '../machine/messages.ts';
 import type { PaxosMessage } from '../machine/messages.ts';
 
 type Chosen = Extract<Effect<PaxosMessage>, { type: 'chosen' }>;
 
+const NO_VOTES: Pick<ValueTally, 'voters' | 'seqs'> = { voters: [], seqs: [] };
+
 export function onChosen(facts: PaxosFacts, seq: number, node: NodeId, effect: Chosen): Violation | null {
   const { slot: instance, rank: ballot, value } = effect;
-  const record = instanceOf(facts, instance);
+  // A restarted learner learns every instance again, which must not copy them all.
+  const known = getBounded(facts.instances, instance);
+  const record = known?.chosen ? known : instanceOf(facts, instance);
   if (record === null) return null;
   return allOf(
     checkAgreement(record, seq, instance, { ballot, value }, node, [seq]),
@@ -29,7 +34,7 @@ function checkQuorum(
   effect: Chosen,
 ): Violation | null {
   const { slot: instance, rank: ballot, value, quorum } = effect;
-  const { voters, seqs } = tallyFor(record, ballot, value);
+  const { voters, seqs } = knownTally(record, ballot, value) ?? NO_VOTES;
   const absent = quorum.find((member) => !voters.includes(member));
   if (absent !== undefined) {
     const vote = `the vote of n${absent}, which had not accepted it`;
