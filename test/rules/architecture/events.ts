@@ -107,22 +107,22 @@ export const events: RuleTable = {
   'src/cluster/checks/recheck.ts': [
     {
       rule: 'a released run is rechecked',
-      edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (true'],
+      edit: ['(run.engine >= ENGINE_FORGETS_NOTHING', '(true'],
       test: ['unit/cluster/checks/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
     },
     {
       rule: 'a recheck reports all violations of a step',
-      edit: ['from?.monitor, true)', 'from?.monitor, false)'],
+      edit: ['reportsAll: true', 'reportsAll: false'],
       test: ['unit/cluster/checks/recheck.test.ts', 'a recheck finds the violations that a released engine left out'],
     },
     {
       rule: 'a new run is not rechecked',
-      edit: ['if (run.engine >= ENGINE_ALL_VIOLATIONS', 'if (false'],
+      edit: ['run.engine >= ENGINE_FORGETS_NOTHING || ', ''],
       test: ['unit/cluster/checks/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
     },
     {
       rule: "a program's run is not rechecked",
-      edit: ['|| protocol.name === PROGRAM', ''],
+      edit: [' || isProgram(protocol.name)', ''],
       test: ['unit/cluster/checks/recheck.test.ts', 'neither a new run nor that of a program is rechecked'],
     },
     {
@@ -155,7 +155,7 @@ export const events: RuleTable = {
     },
     {
       rule: 'a recheck resumes with its findings',
-      edit: ['from?.found ?? []', '[]'],
+      edit: ['from?.found ?? sharedListOf([])', 'sharedListOf([])'],
       test: ['unit/cluster/checks/recheck.test.ts', 'a recheck resumes from any event'],
     },
     {
