@@ -88,3 +88,43 @@ test('a cell of the atlas opens its run @long', async ({ person }) => {
   expect([opened, readOnly]).toEqual([row, '']);
   expect(outcomes).toContain(outcome);
 });
+
+const STALE = `synod: 1
+title: A follower answers a read
+compare:
+  - { protocol: raft, title: Sound, config: { load: { sessions: 0 } } }
+  - { protocol: raft, title: Local reads, config: { reads: local, load: { sessions: 0 } } }
+nodes: 3
+seed: 1
+network: { latency: 50 ms }
+links: [{ from: n1, to: n3, settings: { latency: 2 s } }]
+commands:
+  - { at: 0 s, type: request, node: n1, request: { type: campaign } }
+  - { at: 3 s, type: request, node: c1, request: { type: operate, operation: put x = 3, server: n1 } }
+  - { at: 4 s, type: request, node: c2, request: { type: operate, operation: get x, server: n3 } }
+until: 8 s
+expect: [never two values, c2 answered]
+`;
+
+test('a stale read fails a comparison, its repeats and its sweep @slow', async ({ person }, info) => {
+  const { app, page } = person;
+  const open = async (text: string) => {
+    writeFileSync(info.outputPath('stale.yaml'), text);
+    await app.chooseFile(info.outputPath('stale.yaml'));
+    await app.request('run:open', undefined);
+  };
+  const verdict = page.locator('.conclusion:visible');
+  await person.begin({ seed: 1, nodes: 1 });
+  await open(STALE);
+  await app.request('compare:playback', { playing: false });
+  await expect(page.getByText('Expectations are still open')).toBeVisible();
+  await app.request('compare:advance', { by: 8_000_000 });
+  await expect(page.getByRole('heading', { name: 'Local reads: a rule is broken.' })).toBeVisible();
+  await expect(verdict).toHaveText('Failed: Local reads: what clients saw is not linearizable.');
+  await page.getByRole('button', { name: /^Repeat/ }).click();
+  await expect(verdict).toContainText(/^Failed: Local reads, seed 1: .* of 200 runs/);
+  await open(`${STALE}sweep: { vary: { loss: [0 %, 10 %] }, seeds: 5, measure: latency }\n`);
+  await expect(verdict).toContainText('Failed: Local reads, Loss 0 %, seed 1');
+  await expect(page.getByText('5 of 5 met "c2 answered"').first()).toBeVisible();
+  await expectAccessible(app, 'a failed sweep', '.sweep');
+});
