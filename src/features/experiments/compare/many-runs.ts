@@ -57,9 +57,18 @@ export function judgeManyRuns(clusters: readonly JudgedCluster[], isWhole = true
     `no ${lists.some(({ subject }) => expectsViolation(subject)) ? 'unexpected ' : ''}violation in ${plural(runs.length, 'run')}`,
     lists.some(isNever) && ', and every "never" held',
     lists.some((one) => !isNever(one)) && '. Expectations other than "never" are only counted',
+    guaranteesText(runs.flatMap(({ judged }) => judged ?? [])),
     earlier > 0 && `. Synod 1.4 or earlier played ${earlier} of the runs, with the live checks alone`,
   ];
   return { failures, gaps, passed: passed.filter(Boolean).join(''), shares: shareNotes(clusters) };
+}
+
+/** Continues a pass with the weaker promises for which some histories were checked. */
+export function guaranteesText(runs: readonly { readonly guarantee?: string | undefined }[]): string {
+  const names = [...new Set(runs.flatMap(({ guarantee }) => guarantee ?? []))];
+  return names.length === 0
+    ? ''
+    : `. Where a system promises less than linearizability, its clients were checked for ${names.join(' or ')}`;
 }
 
 /** Returns the gap of a job that ended early. */

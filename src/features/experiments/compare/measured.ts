@@ -23,6 +23,8 @@ export interface Judgement {
   readonly violation?: string;
   /** How the history breaks its promise, whether or not that is expected. */
   readonly wrongReplies?: string;
+  /** What the history was checked for, if the imitated system promises less than linearizability. */
+  readonly guarantee?: string;
   /** Why the check of the history gave up. */
   readonly unchecked?: string;
   /** The first command that did not run, if the file has expectations. */

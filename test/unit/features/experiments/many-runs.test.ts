@@ -106,6 +106,7 @@ describe('many seeds', () => {
   test.each<[string, string, object]>([
     ['failed', 'seed 1: what clients saw is not linearizable (3 of 3 runs)', stale],
     ['passed', 'no violation in 3 runs', { ...lateFollower, ...sound }],
+    ['passed', 'promises less than linearizability', { like: 'zookeeper', config: { load: { pause: '2 s' } } }],
     ['passed', 'no unexpected violation', { ...stale, expect: ['Linearizability violated'] }],
     ['failed', 'seed 1: "nothing chosen" is broken', { ...paxos, expect: ['nothing chosen'] }],
     ['passed', 'every "never" held', { ...paxos, expect: ['never two values'] }],

@@ -9,16 +9,19 @@ import type { World } from '#cluster/world/world.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { gapsIn } from '#scenario/judge/expectation-findings.ts';
 import { imitationGaps } from '#scenario/judge/imitation.ts';
+import { historyFields } from '#scenario/judge/history-verdict.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
 import { allFindings, type Findings } from '#scenario/judge/verdict.ts';
 import { unrunCommands } from '#scenario/waiting.ts';
+import { guaranteesText } from '../many-runs.ts';
 import type { ExpectationOutcome, Judgement } from '../measured.ts';
 
 export interface ClusterVerdict extends Required<Omit<Findings, 'interrupted'>> {
   readonly expectations: readonly ExpectationState[];
   /** Says how the clients' history breaks its promise, whether or not the file expects that; otherwise null. */
   readonly wrongReplies: string | null;
+  readonly guarantee: Judgement['guarantee'];
 }
 
 export class ClusterJudge {
@@ -59,12 +62,13 @@ export class ClusterJudge {
       warnings: [...scheduler.refused.map(refusalText), ...unrun.conditional, ...this.#script.list(unrun), ...warnings],
       expectations,
       wrongReplies: history?.verdict === 'violation' ? history.why : null,
+      guarantee: history && historyFields(history).guarantee,
     };
   }
 
   /** Returns the little that a job keeps of each of its many runs. */
   judgement(cluster: InlineCluster, world: World): Judgement {
-    const { failures, gaps, expectations, wrongReplies } = this.verdict(cluster, world);
+    const { failures, gaps, expectations, wrongReplies, guarantee } = this.verdict(cluster, world);
     const violation = failures.find(({ kind }) => kind === 'violation')?.text;
     const history = this.#judge.history.verdict();
     const missed = gaps.find(({ requirement }) => requirement === 'requireCommands')?.text;
@@ -72,6 +76,7 @@ export class ClusterJudge {
     return {
       ...(violation !== undefined && { violation }),
       ...(wrongReplies !== null && { wrongReplies }),
+      ...(guarantee !== undefined && { guarantee }),
       ...(history.verdict === 'unknown' && { unchecked: history.why }),
       ...(missed !== undefined && { missed }),
       ...(expectations.length > 0 && {
@@ -102,7 +107,8 @@ export function findingsOf(clusters: readonly { readonly title: string; readonly
 
 /** Returns the clause that follows "Passed:". */
 export function passedText(verdicts: readonly ClusterVerdict[]): string {
-  return verdicts.some(({ expectations }) => expectations.length > 0)
+  const clause = verdicts.some(({ expectations }) => expectations.length > 0)
     ? 'every cluster meets the expectations'
     : 'no cluster violated a check';
+  return clause + guaranteesText(verdicts);
 }
