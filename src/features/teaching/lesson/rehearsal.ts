@@ -135,7 +135,10 @@ class StepRehearsal {
     const doubts = this.#warnings(key.right, before.end);
     const warnings = [...key.warnings, ...doubts.map(({ text }) => text)];
     const findings: Findings = {
-      failures: doubts.flatMap(({ text, isViolation }) => (isViolation ? { kind: 'violation', text } : [])),
+      // A lesson plays a mutant in order to show the harm that it does.
+      failures: doubts.flatMap(({ text, isViolation }) =>
+        isViolation && !before.run.header.mutant ? { kind: 'violation', text } : [],
+      ),
       gaps: doubts.flatMap(({ text, isViolation }) => (isViolation ? [] : { text, requirement: 'requireEvidence' })),
     };
     return { ...step, ...key, warnings, findings, moves, before, moved, after, islands, history };

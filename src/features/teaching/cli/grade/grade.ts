@@ -102,7 +102,11 @@ export async function grade(options: GradeOptions): Promise<number> {
   if (format !== 'json' || out !== null) printWarnings(doubts);
   // A printed table says so itself.
   if (out !== null || options.strict) printWarnings(unopened);
-  const gaps = rows.flatMap(({ file, gap }) => (gap ? { ...gap, text: inFile(file, gap.text) } : []));
+  // If another attempt gave the goal something to judge, a lack of evidence is the student's doing, and so a grade.
+  const isGoalTested = rows.some(({ outcome, gap }) => gap === undefined && ['solved', 'failed'].includes(outcome));
+  const gaps = rows.flatMap(({ file, gap }) =>
+    gap && !(isGoalTested && gap.requirement === 'requireEvidence') ? { ...gap, text: inFile(file, gap.text) } : [],
+  );
   const kept = keepsEarlier && out !== null && out !== STDIO ? `. ${out} is unchanged` : '';
   if (signal.aborted) gaps.unshift({ text: `the remaining files were not graded${kept}` });
   else if (!hasSubmission) gaps.unshift({ text: `${noneFound}${kept}` });

@@ -160,6 +160,20 @@ test.each([
   expect(await inProcess('grade', ...args, '--no-require-evidence')).toMatchObject({ code: 0, output });
 });
 
+test('an attempt that leaves a sound goal nothing to judge is a grade, and does not hold up the class', async () => {
+  const propose = { at: '1 s', type: 'propose', node: 'n1', value: 'red' };
+  const challenge = { goal: ['never red chosen'], moves: ['crash'], par: 2 };
+  const own = { synod: 1, title: 'T', protocol: 'paxos', nodes: 3, until: '3 s', commands: [propose], challenge };
+  const crashing = (...nodes) =>
+    JSON.stringify({ ...own, commands: [...nodes.map((node) => ({ at: '500 ms', type: 'crash', node })), propose] });
+  handIn({ 'own.json': JSON.stringify(own), 'ann.json': crashing('n2', 'n3'), 'ben.json': crashing('n1') });
+  const { code, output } = await inProcess(
+    'grade',
+    ...['own', 'ann', 'ben'].map((name) => join(folder, `${name}.json`)),
+  );
+  expect([code, output.match(/(?<="outcome":")\w+/g)]).toEqual([0, ['solved', 'failed']]);
+});
+
 test('the zip of a class gives a row for each student, and none for clutter or earlier grades', async () => {
   const mac = edited(zip({ 'é.synod': RUN, '__MACOSX/._é.synod': 'x', '.DS_Store': 'x' }), 'flags', 0);
   const dos = Buffer.from(zip({ 'hw\\Xbung.txt': STEP }).toString('latin1').replaceAll('Xbung', '\x9Abung'), 'latin1');
