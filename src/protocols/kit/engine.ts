@@ -152,7 +152,7 @@ export const ENGINE_EXCEPTIONS = 11;
 export const ENGINE_ANY_PROPOSER = 12;
 
 /**
- * From this engine version on, a program may depart from a rule of Paxos where that is safe, and a learned value names
+ * From this engine version on, a program may depart from a labelled rule where that is safe, and a learned value names
  * the message that brought it.
  */
 export const ENGINE_SAFE_DEPARTURES = 12;

@@ -46,12 +46,12 @@ export const programs: RuleTable = {
     },
     {
       rule: 'a labelled proposal needs its promises',
-      edit: ["proposalSafe(history, at, quorumOf(facts, 'phase1'))", 'null'],
+      edit: ['proposalSafe(history, at, phase1)', 'null'],
       test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
     },
     {
       rule: 'a labelled decision needs its votes',
-      edit: ["learnedChosen(history, at, quorumOf(facts, 'phase2'))", 'null'],
+      edit: ["learnedChosen(history, at, quorumOf(facts, 'phase2'), facts.engine)", 'null'],
       test: ['unit/protocols/program/labels.test.ts', 'fail: %s'],
     },
   ],

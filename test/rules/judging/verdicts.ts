@@ -207,12 +207,12 @@ export const verdicts: RuleTable = {
     },
     {
       rule: 'every stage must pass',
-      edit: ['!isCancelled && stages.every(isFine)', '!isCancelled && stages.some(isFine)'],
+      edit: ['!this.isFlooded && stages.every(isFine)', '!this.isFlooded && stages.some(isFine)'],
       test: ['unit/features/fuzz/test/verdict.test.ts', 'a stage without a passed round leaves the test incomplete'],
     },
     {
       rule: 'a cancelled test is no pass',
-      edit: ['!isCancelled && stages.every(isFine)', 'stages.every(isFine)'],
+      edit: ['const shortfall = interrupted', 'const shortfall = false'],
       test: [
         'unit/features/fuzz/test/verdict.test.ts',
         'a cancelled test is incomplete, even if every stage has passed a round',
@@ -387,43 +387,23 @@ export const verdicts: RuleTable = {
   ],
   'src/features/fuzz/cli/test/stages.ts': [
     {
-      rule: 'a violation gives a test exit code 6',
-      edit: ['violation: EXIT_VIOLATION', 'violation: EXIT_OK'],
-      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
-    },
-    {
-      rule: 'a lack of service gives a test exit code 7',
-      edit: ["'no-service': EXIT_UNKNOWN", "'no-service': EXIT_OK"],
-      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
-    },
-    {
       rule: 'an incomplete test has exit code 7',
-      edit: ['incomplete: EXIT_UNKNOWN', 'incomplete: EXIT_OK'],
-      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
-    },
-    {
-      rule: 'a failed process gives a test exit code 8',
-      edit: ["'program-failed': EXIT_PROGRAM", "'program-failed': EXIT_OK"],
-      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
-    },
-    {
-      rule: 'different answers give a test exit code 4',
-      edit: ["'not-deterministic': EXIT_DIVERGED", "'not-deterministic': EXIT_OK"],
+      edit: ['return exitCodeFor(conclusion)', 'return 0'],
       test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
     {
       rule: 'a program that does not start fails a test',
-      edit: ['return EXIT_PROGRAM;', 'return EXIT_OK;'],
+      edit: ["failedWith('program-failed'", "failedWith('no-service'"],
       test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a program that does not start fails the test'],
     },
     {
       rule: '--strict fails a test with a warning',
-      edit: ['options.strict ?', 'false ?'],
+      edit: ['warnings }, options,', 'warnings }, {},'],
       test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a warning fails a test only under --strict'],
     },
     {
       rule: '--strict counts the warnings of the stages',
-      edit: ['warned.push(...report.warnings);', ''],
+      edit: ['...(findings!.warnings ?? [])', ''],
       test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a warning fails a test only under --strict'],
     },
     {
@@ -449,6 +429,28 @@ export const verdicts: RuleTable = {
         'unit/features/fuzz/cli/test/stages.test.ts',
         'an interrupted test exits with 130, unless it has a finding',
       ],
+    },
+  ],
+  'src/features/fuzz/test/conclusion.ts': [
+    {
+      rule: 'a violation gives a test exit code 6',
+      edit: ["violation: 'violation'", "violation: 'broken'"],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'a lack of service gives a test exit code 7',
+      edit: ['{ gaps: [{ text }] }', '{}'],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'a failed process gives a test exit code 8',
+      edit: ["'program-failed': 'program'", "'program-failed': 'broken'"],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
+    },
+    {
+      rule: 'different answers give a test exit code 4',
+      edit: ["'diverged'", "'broken'"],
+      test: ['unit/features/fuzz/cli/test/stages.test.ts', 'a test with the verdict %s exits with %i'],
     },
   ],
 };

@@ -133,7 +133,7 @@ describe('the options for a program without clients', () => {
       const target = withTraits(options.program, traits, options.without);
       expect(target.faults.includes('duplication')).toBe(isOn);
       expect(commandLineOf({ protocol: 'program', mutant: null, shrink: true, program: target }, 1, false)).toContain(
-        `./node${flags} --seed`,
+        `./node${flags} --plan`,
       );
     }
   });

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { failedWith } from '#features/fuzz/test/conclusion.ts';
 import { TestPlan } from '#features/fuzz/test/plan.ts';
 import type { TestVerdict } from '#features/fuzz/test/report.ts';
 import { testDefinition } from '#features/fuzz/cli/test/definition.ts';
@@ -36,13 +37,18 @@ async function exitCodeOf(verdict: TestVerdict, how: Circumstances = {}): Promis
   const stdout = startError === null ? ['[]'] : [];
   vi.spyOn(PipedProcess.prototype, 'read').mockReturnValue({ stdout, stderr: [], error: startError });
   vi.spyOn(TestPlan.prototype, 'next').mockReturnValue(null);
+  const gaps = verdict === 'incomplete' ? [{ text: 'too few rounds' }] : [];
+  const findings =
+    verdict === 'passed' || verdict === 'incomplete'
+      ? { failed: null, passed: '', notes: [], gaps, warnings }
+      : failedWith(verdict, 'a round failed');
   vi.spyOn(TestPlan.prototype, 'result').mockReturnValue({
-    progress: { done: 1, counts: [], test: { verdict, text: '', stages: [], unchecked: [], warnings } },
+    progress: { done: 1, counts: [], test: { verdict, text: '', stages: [], unchecked: [], warnings, findings } },
     complete: verdict !== 'incomplete',
     sometimes: [],
   });
   const options = { ...testDefinition.request([['program', './node']], []), strict };
-  const listener = { begin: () => interrupts && control.abort(), end() {}, notices: { warn() {} } };
+  const listener = { begin: () => interrupts && control.abort(), end() {}, notices: { warn() {} }, spell: String };
   return runTest(options, folder, listener, control.signal).catch((error: unknown) => error);
 }
 
