@@ -76,4 +76,5 @@ it('an interrupted test exits with 130, unless it has a finding', async () => {
   expect(await exitCodeOf('incomplete', { interrupts: 'start' })).toBe(130);
   expect(await exitCodeOf('incomplete', { interrupts: 'stages' })).toBe(130);
   expect(await exitCodeOf('violation', { interrupts: 'stages' })).toBe(6);
+  expect(await exitCodeOf('no-service', { interrupts: 'stages' })).toBe(7);
 });
