@@ -95,6 +95,7 @@ function fuzzVerdict(job: LabJobState, request: LabRequest & { readonly type: 'f
       live: count(LIVE),
       histories: { checked: count(HISTORIES), unknown: count(UNKNOWN) },
       sometimes: Object.fromEntries(job.sometimes.map(({ name, seen }) => [name, seen])),
+      only: request.only,
       program: request.program && { ...request.program, answered: count(ANSWERED) },
     },
     {},
@@ -105,7 +106,7 @@ function fuzzVerdict(job: LabJobState, request: LabRequest & { readonly type: 'f
     return {
       tone: 'warn',
       title: 'Incomplete',
-      text: `${countersText(job)}: no violation, but ${missing.join('; ')}.`,
+      text: `No violation, but ${missing.join('; ')}.`,
     };
   return {
     tone: 'plain',
