@@ -367,7 +367,7 @@ export const raft: RuleTable = {
     },
     {
       rule: 'a new server catches up first',
-      edit: ['if (!added.every((member) => hasCaughtUp(state, leading, member))) return;', ''],
+      edit: ['if (!added.every((member) => mayBeAdded(state, leading, member))) return;', ''],
       test: ['paper/raft-members.test.ts', 'a new server becomes a member only once it has every committed entry'],
     },
     {

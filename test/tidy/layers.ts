@@ -67,6 +67,8 @@ const WORDS_AND_LIMITS = [
   'src/features/experiments/atlas/{atlas,classes,graph-shapes,graphs,looks,rows}.ts',
   'src/features/experiments/compare/{columns,fairness,live,periods,ranking,spread,summary,table}.ts',
   'src/features/experiments/sweep/{chart,limits.ts,text.ts,values.ts}',
+  'src/features/fuzz/{fuzz-conclusion,tally}.ts',
+  'src/scenario/judge/imitation.ts',
   'src/features/search/{finding-text,search-conclusion,futures/answer}.ts',
   'src/features/fuzz/{event-label,program/target,test/coverage,test/report,test/stages}.ts',
   'src/features/teaching/challenge/verdict.ts',

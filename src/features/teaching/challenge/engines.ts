@@ -2,6 +2,7 @@
 import { clientDefaults } from '#cluster/client/client-settings.ts';
 import { foundersOf } from '#cluster/setup/deployment.ts';
 import { isFields } from '#cluster/run-file/checker.ts';
+import { withoutNewerPresets } from '#cluster/setup/presets.ts';
 import { createHeader, type RunHeader } from '#cluster/setup/run.ts';
 import { defaultsOf } from '#cluster/network/faults/fault.ts';
 import { linkFaults } from '#cluster/network/faults/registry.ts';
@@ -36,7 +37,7 @@ export function headerInEngine<T extends RunHeader>(header: T, engine: number, s
   const to = defaultsIn(engine, header);
   if (from === null || to === null) return null;
   const implied = { config: withLegacyDefaults(protocolOf(header).settingTable, {}), network: everyFault({}) };
-  const { clients, config, network, client } = header;
+  const { clients, config, network, client } = withoutNewerPresets(header, engine);
   return { ...header, ...translate({ clients, config, network, client }, { from, to, implied, stated }), engine };
 }
 

@@ -60,7 +60,7 @@ export const fuzzCommand = declareCommand(
       ...requirement('requireComplete', 'a history whose check gave up'),
       ...requirement('requireEvidence', 'runs in which nothing was decided'),
       ...requirement('requireService', 'a program that never serves some kind of request'),
-      ...requirement('requireLabels', 'a Paxos whose rules could not be checked'),
+      ...requirement('requireLabels', 'a program that decides values without labels'),
       ...batchOptions,
       json: flag('print one line per finding, then the summary'),
     },
