@@ -396,10 +396,12 @@ export interface RunResult {
     readonly invoked: number;
     readonly returned: number;
   };
-  /** For a built-in protocol with clients. `consistent`: the history keeps `guarantee`. */
-  readonly linearizability?: 'linearizable' | 'consistent' | 'violation' | 'unknown' | 'none';
+  /** For a built-in protocol with clients. */
+  readonly linearizability?: 'linearizable' | 'violation' | 'unknown' | 'none';
   /** What the imitated system promises, if that was checked in place of linearizability. */
   readonly guarantee?: string;
+  /** With `guarantee`: whether the history was shown to keep it. That decides the exit code. */
+  readonly guaranteeKept?: boolean;
   readonly service: {
     readonly answered: number;
     /** Those that wait or have failed, apart from aborts. */
@@ -520,9 +522,11 @@ export interface HistoryResult {
   readonly type: 'summary';
   readonly exitCode: number;
   /** `unknown`: a part was not judged. `none`: the history is empty. `unanswered`: no operation succeeded. */
-  readonly verdict: 'linearizable' | 'consistent' | 'violation' | 'unknown' | 'none' | 'unanswered';
-  /** What a run's imitated system promises, if that was checked in place of linearizability. `consistent` keeps it. */
+  readonly verdict: 'linearizable' | 'violation' | 'unknown' | 'none' | 'unanswered';
+  /** What a run's imitated system promises, if that was checked in place of linearizability. */
   readonly guarantee?: string;
+  /** With `guarantee`: whether the history was shown to keep it. That decides the exit code. */
+  readonly guaranteeKept?: boolean;
   readonly model: 'register' | 'transactions' | 'database';
   readonly operations: number;
   readonly answered: AnswerCounts;

@@ -109,10 +109,18 @@ export class HistoryJudge {
   }
 }
 
-/** The fields of a JSON summary. A history that keeps a weaker guarantee need not be linearizable, and is not called so. */
-export function historyFields({ verdict, guarantee }: HistoryVerdict) {
-  if (guarantee === DEFAULT_GUARANTEE) return { linearizability: verdict };
-  return { linearizability: verdict === 'linearizable' ? ('consistent' as const) : verdict, guarantee };
+/** Returns the name of the guarantee, if that is less than linearizability. */
+export const weakerGuarantee = ({ guarantee }: HistoryVerdict): string | undefined =>
+  guarantee === DEFAULT_GUARANTEE ? undefined : guarantee;
+
+/** The fields of a JSON summary. A history that keeps a weaker guarantee need not be linearizable, so each has its own. */
+export function historyFields(judge: HistoryJudge) {
+  const promised = judge.verdict();
+  const guarantee = weakerGuarantee(promised);
+  return {
+    linearizability: judge.linearizability().verdict,
+    ...(guarantee && { guarantee, guaranteeKept: promised.verdict === 'linearizable' }),
+  };
 }
 
 function verdictOn(evidence: CheckedCalls): HistoryVerdict {

@@ -43,8 +43,7 @@ describe('with like: zookeeper', () => {
     const judge = judged(lagging(LIKE, 'c2')).fork();
     expect(judge.verdict().text).toBe('sequentially consistent, as ZooKeeper promises (3 answered operations)');
     const guarantee = 'ordered sequential consistency';
-    expect(historyFields(judge.verdict())).toEqual({ linearizability: 'consistent', guarantee });
-    expect(historyFields(judge.linearizability())).toEqual({ linearizability: 'violation' });
+    expect(historyFields(judge)).toEqual({ linearizability: 'violation', guarantee, guaranteeKept: true });
   });
 
   it('only an expectation that names linearizability judges that', () => {

@@ -1,7 +1,17 @@
 import { incidentLines, type Incident } from '#cluster/checks/incident/incident.ts';
 import type { AnswerCounts, HistoryState, ProgramVerdict } from '#cluster/checks/linearizability/answered.ts';
-import type { LinearizabilityFailure, LinearizabilityVerdict } from '#cluster/checks/linearizability/check.ts';
-import type { Call, ClientHistory, ModelName } from '#cluster/checks/linearizability/history.ts';
+import {
+  judgeHistory,
+  STATES_DEFAULT,
+  type LinearizabilityFailure,
+  type LinearizabilityVerdict,
+} from '#cluster/checks/linearizability/check.ts';
+import {
+  withoutGuarantee,
+  type Call,
+  type ClientHistory,
+  type ModelName,
+} from '#cluster/checks/linearizability/history.ts';
 import { failureText, unwrittenText } from '#cluster/checks/linearizability/sentences.ts';
 import type { Conclusion } from '#scenario/judge/verdict.ts';
 
@@ -31,7 +41,7 @@ export const optionOf = { states: '--states', memory: '--memory', time: '--secon
 
 /** The JSON summary. Operations are given by their zero-based index in the history. */
 export function checkSummary({
-  history: { calls, guarantee },
+  history,
   model,
   verdict,
   state,
@@ -42,12 +52,16 @@ export function checkSummary({
   warnings,
   conclusion,
 }: CheckedHistory) {
-  const passed = guarantee === undefined ? ('linearizable' as const) : ('consistent' as const);
+  const { calls, guarantee } = history;
+  // A history that keeps a weaker guarantee need not be linearizable, and is not called so.
+  const isWeaker =
+    state === 'passed' && guarantee && judgeHistory(withoutGuarantee(history), STATES_DEFAULT) !== 'linearizable';
+  const passed = isWeaker ? ('unknown' as const) : ('linearizable' as const);
   const type = verdict === null ? ('none' as const) : state === 'passed' ? passed : state;
   return {
     type: 'summary' as const,
     verdict: type,
-    ...(guarantee && { guarantee: guarantee.name }),
+    ...(guarantee && { guarantee: guarantee.name, guaranteeKept: state === 'passed' }),
     model,
     operations: calls.length,
     answered,

@@ -347,7 +347,7 @@ export class RunReport {
       packets: counters,
       service: this.#account.service(at),
       periods: this.#account.json(at),
-      ...(history && historyFields(history)),
+      ...(history && historyFields(this.#judge.history)),
       ...(reality && { reality }),
       proposed: this.#proposed,
       ...(this.#header.given && { given: givenVerdict(this.#header) }),

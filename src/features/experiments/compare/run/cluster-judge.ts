@@ -9,7 +9,7 @@ import type { World } from '#cluster/world/world.ts';
 import type { Expected } from '#scenario/expectations/expect.ts';
 import { gapsIn } from '#scenario/judge/expectation-findings.ts';
 import { imitationGaps } from '#scenario/judge/imitation.ts';
-import { historyFields } from '#scenario/judge/history-verdict.ts';
+import { weakerGuarantee } from '#scenario/judge/history-verdict.ts';
 import { RunJudge } from '#scenario/judge/run-judge.ts';
 import { ScriptWarnings } from '#scenario/judge/script-warnings.ts';
 import { allFindings, type Findings } from '#scenario/judge/verdict.ts';
@@ -62,7 +62,7 @@ export class ClusterJudge {
       warnings: [...scheduler.refused.map(refusalText), ...unrun.conditional, ...this.#script.list(unrun), ...warnings],
       expectations,
       wrongReplies: history?.verdict === 'violation' ? history.why : null,
-      guarantee: history && historyFields(history).guarantee,
+      guarantee: history && weakerGuarantee(history),
     };
   }
 
