@@ -45,6 +45,7 @@ import { REGION_NETWORK } from '#cluster/network/region-presets.ts';
 import { deploymentFields, readDeployment } from './regions.ts';
 import { checkGiven } from '#cluster/setup/given.ts';
 import { programClients, programNetwork } from '#cluster/setup/program.ts';
+import { isNodeSetting } from './config-nodes.ts';
 import { PROGRAM } from '#protocols/program/config.ts';
 import { assumedProgram, checkProgramFields, programSchema } from './program.ts';
 import { systemNamed, systemNames } from '#protocols/systems.ts';
@@ -157,6 +158,8 @@ function completeScenario(
   const scope = { protocol: protocol.name, nodes, clients, founders, regions };
   if (config !== null)
     withIssueOnError(context, '', () => checkGiven({ ...scope, nonVoting, config, given: scenario.given }));
+  for (const [name, node] of Object.entries(config ?? {}))
+    if (isNodeSetting(name) && node !== 0) checkNodes(context, ['config', name], node as number, scope);
   checkNodes(context, ['client', 'proposers'], scenario.client.proposers, scope);
   checkNodes(context, [VOTERS_FIELD], scenario[VOTERS_FIELD] ?? [], scope);
   scenario.links.forEach((link, index) => checkDirection(context, ['links', index], link, scope));

@@ -16,9 +16,12 @@ import { POSIX } from '../support/system.ts';
 const released = readFileSync(join(root, 'test', 'released', 'cli.txt'), 'utf8');
 const part = (from: string, to: string): string => released.slice(released.indexOf(from), released.indexOf(to));
 
+/** The release passed these, although it had not judged them. */
+const CORRECTED = { 'run library/majority.yaml --until 3 --host inline': 7 };
+
 /** Parses lines such as `6  synod run --mutant x`. */
 const ended = [...part('== Exit codes', '== The last lines').matchAll(/^ +(\d+) {2}synod ?(.*?)(?: {3}→.*)?$/gm)].map(
-  ([, code, line]) => ({ code: Number(code), line: line!.trim() }),
+  ([, code, line]) => ({ code: CORRECTED[line!.trim()] ?? Number(code), line: line!.trim() }),
 );
 
 const folder = mkdtempSync(join(tmpdir(), 'synod-released-'));

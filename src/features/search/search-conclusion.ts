@@ -5,6 +5,8 @@ import type { JobResult } from './job.ts';
 export interface SearchEnding {
   /** The name of the check or property that was violated. */
   readonly violated: string | null;
+  /** The same for the run from whose end the search began. */
+  readonly violatedBefore?: string | undefined;
   readonly complete: boolean;
   /** The number of distinct states that were visited. */
   readonly distinct: number;
@@ -13,7 +15,7 @@ export interface SearchEnding {
 }
 
 export function searchConclusion(
-  { violated, complete, distinct, interrupted = false, sometimes = [] }: SearchEnding,
+  { violated, violatedBefore, complete, distinct, interrupted = false, sometimes = [] }: SearchEnding,
   demands: Demands,
   spell?: null,
 ): Conclusion {
@@ -26,9 +28,11 @@ export function searchConclusion(
     const text = 'nothing is decided in any state of this scope, so the checks had nothing to judge';
     gaps.push({ text, requirement: 'requireEvidence' });
   }
+  const before = violatedBefore && `${violatedBefore} is violated in the run from which the search began`;
+  const text = violated === null ? before : `${violated} is violated`;
   return decide(
     {
-      failures: violated === null ? [] : [{ kind: 'violation', text: `${violated} is violated` }],
+      failures: text ? [{ kind: 'violation', text }] : [],
       gaps: violated === null ? gaps : [],
       interrupted,
     },

@@ -7,9 +7,10 @@ import type { RunEvent } from '#cluster/events/events.ts';
 import type { RunHeader } from '#cluster/setup/run.ts';
 import type { ExpectationState } from '#cluster/replay/timeline.ts';
 import { protocolOf } from '#protocols/kits.ts';
+import { disasterOf } from '#protocols/proofs.ts';
 import { programOf } from '#protocols/program/config.ts';
 import { ExpectationJudge, type Expected } from '../expectations/expect.ts';
-import { expectsViolation, type Expectation } from '../expectations/expectations.ts';
+import { expectsViolation, isAboutLinearizability, type Expectation } from '../expectations/expectations.ts';
 import { brokenIn, gapsIn, warningsOf } from './expectation-findings.ts';
 import type { Failure, Gap } from './verdict.ts';
 import { ExpectedDamage } from './expected-damage.ts';
@@ -34,6 +35,8 @@ export class RunJudge {
   /** One expected violation excuses those of other live checks, which usually follow from it. */
   readonly expectsViolation: boolean;
   readonly history: HistoryJudge;
+  readonly #expectsOnlyWrongReplies: boolean;
+  readonly #disaster: string;
   readonly #isProgram: boolean;
   readonly #hasClients: boolean;
   readonly #list: readonly Expectation[];
@@ -49,7 +52,10 @@ export class RunJudge {
       from?.expectations.save(),
       moment,
     );
-    this.expectsViolation = list.some(({ subject }) => expectsViolation(subject));
+    const violations = list.filter(({ subject }) => expectsViolation(subject));
+    this.expectsViolation = violations.length > 0;
+    this.#expectsOnlyWrongReplies = this.expectsViolation && violations.every(isAboutLinearizability);
+    this.#disaster = disasterOf(header.protocol);
     const isProgram = (this.#isProgram = programOf(header) !== null);
     this.#hasClients = header.clients > 0;
     this.history = from?.history.fork() ?? new HistoryJudge(header, isProgram);
@@ -104,6 +110,9 @@ export class RunJudge {
     const gaps = gapsIn(states, missed);
     if (violations.length > 0 && !this.expectsViolation)
       failures.push({ kind: 'violation', text: `${violations[0]!.check} was violated` });
+    // A wrong reply follows from two decided values, and never leads to them.
+    if (this.#expectsOnlyWrongReplies && violations.some(({ check }) => check === this.#disaster))
+      failures.push({ kind: 'violation', text: `${this.#disaster} was violated` });
     if (history?.verdict === 'violation' && !this.#expectedDamage.covers(this.history))
       failures.push({ kind: 'violation', text: history.why });
     if (history?.verdict === 'unknown' && !this.expectations.tellsHistory('unknown'))

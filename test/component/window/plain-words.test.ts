@@ -64,7 +64,7 @@ describe('the terminal', () => {
       for (const only of ['story', 'all'] as const) {
         const lines = (await printed(run(), only))
           .split('\n')
-          .filter((line) => !/^ {2}(VIOLATED|expected) /.test(line));
+          .filter((line) => !/^ {2}(VIOLATED|expected) |^(Passed|Failed): /.test(line));
         expect(lines.filter((line) => jargonIn(line, run().header.protocol).length > 0)).toEqual([]);
       }
     });

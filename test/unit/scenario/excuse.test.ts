@@ -31,6 +31,12 @@ const stale = (forgetful: readonly string[]) => ({
 });
 const hurry = parse(libraryText('broken-hurry')) as object;
 
+it('an expected wrong reply does not excuse two decided values', async () => {
+  const fields = { ...stale(['n1', 'n2']), expect: ['Linearizability violated'] };
+  expect(await runScenario(fields)).toMatchObject({ exitCode: 6, expectations: [{ state: 'met' }] });
+  expect((await runScenario({ ...fields, expect: [...fields.expect, 'two values'] })).exitCode).toBe(0);
+});
+
 it.each<[string, boolean, object]>([
   ['EntriesDurable violated', false, stale(['n2'])],
   ['a check violated', true, stale(['n2'])],

@@ -223,3 +223,10 @@ describe('a fault of several servers', () => {
     ['[]', 'commands[0].node'],
   ])('is refused for %s', (nodes, words) => expect(() => remarksOn(disk('at: 1 s', nodes, '1 s'))).toThrow(words));
 });
+
+it('a setting that names a server which the cluster lacks is refused', () => {
+  const read = (node) =>
+    parseScenario(`synod: 1\ntitle: T\nprotocol: twophase\nnodes: 3\nconfig: { refuses: ${node} }`, 'a');
+  expect(() => read(7)).toThrow(/config\.refuses.*n7/);
+  expect(read(3).config).toEqual({ refuses: 3 });
+});

@@ -12,6 +12,7 @@ import { linkFaults } from '#cluster/network/faults/registry.ts';
 import { roundTripsOf } from '#cluster/network/regions.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
 import { effectiveConfig, withEngineDefaults } from '#protocols/kit/config/engines.ts';
+import { isKnownTo } from '#protocols/kit/engine.ts';
 import { listText } from '#protocols/kit/face/listing.ts';
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Unit } from '#protocols/kit/settings.ts';
@@ -142,8 +143,9 @@ function configFeatures(system: KnownSystem, header: RunHeader, given: unknown):
   };
   return Object.entries(config).flatMap(([name, value]): Feature[] => {
     if (timers.includes(name)) return [{ name, value, unit: 'µs' }];
-    if (sameJson(value, usual[name])) return [];
     const declaration = settingTable.declarations[name]!;
+    // A run cannot have chosen a setting that is younger than its engine.
+    if (sameJson(value, usual[name]) || !isKnownTo(header.engine, declaration)) return [];
     const isTime = 'unit' in declaration && declaration.unit === 'µs';
     return [`${name} = ${isTime ? latencyText(value) : JSON.stringify(value)}`];
   });

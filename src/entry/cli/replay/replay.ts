@@ -41,8 +41,9 @@ export async function replay(options: ReplayOptions): Promise<number> {
   }
   if (replayed.length === 1) return exitCodeFor(replayed[0]!.conclusion);
   const all = decide(allFindings(replayed.map(({ findings }) => findings)), options, `all ${runs.length} clusters`);
-  if (options.json) process.stderr.write(`${printableLine(all.text)}\n`);
-  else write(`\n${printableLine(all.text)}\n`);
+  // In JSON, each cluster's summary has its own conclusion.
+  if (!options.json) write(`\n${printableLine(all.text)}\n`);
+  else if (all.state !== 'passed') process.stderr.write(`${printableLine(all.text)}\n`);
   return exitCodeFor(all);
 }
 

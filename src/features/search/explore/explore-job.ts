@@ -53,6 +53,10 @@ export class Exploration {
     }));
   }
 
+  get violatedBefore(): string | undefined {
+    return this.#scope.violatedBefore;
+  }
+
   get counterexample(): Counterexample | null {
     return this.#counterexample;
   }

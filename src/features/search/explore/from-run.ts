@@ -92,7 +92,8 @@ export function setupAfterRun(request: ExploreRequest, prefix: RunPrefix): Searc
   const used = (scheduler.router.save().connections ?? []).flatMap((connection) =>
     connection.used ? [connection.ends] : [],
   );
-  return { model, header: from.header, start: { cores, said, used } };
+  const violatedBefore = [...eventsOf(cluster, from)].find((event) => event.type === 'violation')?.check;
+  return { model, header: from.header, start: { cores, said, used }, violatedBefore };
 }
 
 function sayingsOf(cluster: InlineCluster, from: RunPrefix, onward: Onward, slot: number): readonly ObservedOutput[] {

@@ -18,4 +18,6 @@ export interface SearchSetup {
   readonly header: RunHeader;
   /** Null if every node starts fresh. */
   readonly start: SearchStart | null;
+  /** The first check that the run before `start` has violated. The search judges only its own steps. */
+  readonly violatedBefore?: string | undefined;
 }

@@ -30,6 +30,8 @@ export const outputKinds = {
   },
   grades: { noun: 'a table of grades', editable: /^\{"file":|^file,outcome,|^.*\n\nFile +Outcome / },
   story: { noun: 'a story of the library', editable: /^synod: \d|^Play a story |^\{"name":/m },
+  // A key under the name of the students' sheet would give the answers away.
+  key: { noun: 'an answer key', editable: /^<!doctype html>[^]*<section class="key">/ },
   practice: { noun: 'a practice set', editable: anyOf(PAGE, /^synod: \d+\ntitle: .* practice\b/) },
 } as const satisfies Record<string, KindOfOutput>;
 

@@ -381,6 +381,7 @@ describe('the timeline', () => {
         take: () => count++,
         end: () => {},
         dated: () => [{ text: String(expected), state: 'open', why: `${count}`, since: 0 }],
+        missed: () => [],
         save: () => count,
       };
     };

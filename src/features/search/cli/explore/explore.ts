@@ -32,7 +32,8 @@ export async function explore(options: ExploreOptions): Promise<number> {
   const run = request.from?.header ?? request;
   const signal = interruptSignal();
   const began = performance.now();
-  if (!options.json) write(exploreHeadline(options, chosenChecks(run)));
+  if (!options.json)
+    write(exploreHeadline({ ...options, request: { ...request, protocol: run.protocol } }, chosenChecks(run)));
   let lastProgressAt = began;
   const deadline = began + (options.seconds ?? Infinity) * 1000;
   while (!signal.aborted && performance.now() < deadline && advanceTimeSlice(exploration)) {
@@ -43,9 +44,16 @@ export async function explore(options: ExploreOptions): Promise<number> {
     process.stderr.write(`${describeProgress(exploration)}\n`);
   }
   const seconds = (performance.now() - began) / 1000;
-  const { counterexample, complete, sometimes, progress } = exploration;
+  const { counterexample, complete, sometimes, progress, violatedBefore } = exploration;
   const violated = counterexample?.check ?? null;
-  const ending = { violated, complete, sometimes, distinct: progress.distinct, interrupted: signal.aborted };
+  const ending = {
+    violated,
+    violatedBefore,
+    complete,
+    sometimes,
+    distinct: progress.distinct,
+    interrupted: signal.aborted,
+  };
   const conclusion = searchConclusion(ending, options);
   const written =
     counterexample === null || options.out === null ? null : await save(options.out, counterexample.finding);

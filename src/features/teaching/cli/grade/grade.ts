@@ -113,12 +113,14 @@ export async function grade(options: GradeOptions): Promise<number> {
   else if (rows.every(({ outcome }) => outcome === 'damaged'))
     gaps.push({ text: 'every submission is damaged, so nothing was judged', requirement: 'requireComplete' });
   const remarks = [...warnings, ...absent, ...unopened, ...doubts];
-  return conclude({ gaps, warnings: remarks, interrupted: signal.aborted }, options);
+  return conclude({ gaps, warnings: remarks, interrupted: signal.aborted }, options, rows);
 }
 
 /** The verdict follows a printed table. CSV and JSON have a line for each file and no summary, so it goes to standard error. */
-function conclude(findings: Findings, options: GradeOptions): number {
-  const conclusion = decide(findings, options, 'the grading is complete');
+function conclude(findings: Findings, options: GradeOptions, rows: readonly GradedFile[] = []): number {
+  const damaged = rows.filter(({ outcome }) => outcome === 'damaged').length;
+  const passed = `the grading is complete${damaged > 0 ? `; ${damaged} of the ${rows.length} rows ${damaged === 1 ? 'is' : 'are'} damaged` : ''}`;
+  const conclusion = decide(findings, options, passed);
   if (options.format === 'text' && options.out === null) write(`${conclusion.text}\n`);
   else process.stderr.write(`${printableLine(conclusion.text)}\n`);
   return exitCodeFor(conclusion);

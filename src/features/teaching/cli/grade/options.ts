@@ -9,7 +9,7 @@ export const gradeCommand = declareCommand(
     name: 'grade',
     summary: 'Grade saved runs and traces against a challenge',
     details:
-      'Every file gets a row. The exit code is 0 whatever the grades are, and 7 if a submission could not be judged, or there is none. An --out that ends in .csv, .json or .jsonl implies that format.',
+      'Every file gets a row. The exit code is 0 whatever the grades are, also for a damaged file among good ones. It is 7 if Synod could not open an archive or finish a replay, or had nothing to grade. An --out that ends in .csv, .json or .jsonl implies that format.',
     leading: { syntax: '<CHALLENGE>', help: 'a built-in challenge, or a scenario file with a challenge' },
     operand: {
       syntax: '<FILE...>',
@@ -21,7 +21,10 @@ export const gradeCommand = declareCommand(
       json: flag('print one line of JSON per file'),
       out: outFile,
       overwrite,
-      ...requirement('requireComplete', 'submissions that could not be opened or replayed to a verdict'),
+      ...requirement(
+        'requireComplete',
+        'archives that could not be opened, and runs that could not be replayed to a verdict',
+      ),
       ...requirement('requireEvidence', 'attempts whose goal had nothing to judge; they stay unsolved'),
       strict,
     },

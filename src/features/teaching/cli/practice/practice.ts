@@ -25,14 +25,14 @@ export async function practice({
   );
   const key = keyFile === null ? null : { path: keyFile, text: sheetOf(prepared, 'key') };
   // A refusal must leave both files as they are, or the sheet would no longer match its key.
-  if (key !== null && !overwrite) guardReplacement({ field: 'out', kind: 'practice', ...key });
+  if (key !== null && !overwrite) guardReplacement({ field: 'out', kind: 'key', ...key });
   await saveDocument(
     { out, overwrite },
     isSheet(out) ? sheetOf(prepared, part ?? 'questions') : prepared.text,
-    'practice',
+    part === 'key' ? 'key' : 'practice',
   );
   if (key !== null) {
-    await saveOutput(key.path, key.text, 'practice');
+    await saveOutput(key.path, key.text, 'key');
     write(`The sheet is in ${out}, and its answer key in ${key.path}.\n`);
   }
   return EXIT_OK;

@@ -184,7 +184,8 @@ test('a counterexample is saved as a run and a scenario, and --from continues fr
   expect(run.header.mutant).toBe('copy-counted');
   expect(existsSync(violation.scenario)).toBe(true);
   const later = await runExplore('--from', violation.file, '--states', '50');
-  expect(later.code).toBe(EXIT_UNKNOWN);
+  expect(later.code).toBe(EXIT_VIOLATION);
+  expect(later.text).toContain('Failed: ChosenByQuorum is violated in the run from which the search began.');
   expect(later.text).toContain('Not all states were searched');
 });
 

@@ -86,6 +86,14 @@ it('a sheet’s key and seed go to a second file, which replaces nobody’s work
   expect(existsSync(join(folder, 'mine.HTML'))).toBe(false);
 });
 
+it('a key does not replace the students’ sheet, but another key', async () => {
+  const args = 'paxos --seed 7 --questions 1 --part';
+  await saved(`${args} questions`, 'exam.html');
+  await expect(saved(`${args} key`, 'exam.html')).rejects.toThrow('is not an answer key');
+  await saved(`${args} key`, 'answers.html');
+  expect(await saved(`${args} key --seed 8`, 'answers.html')).toContain('seed 8');
+});
+
 it('the questions and the key can be saved apart, each with page numbers', async () => {
   const questions = await saved('paxos --seed 7 --questions 1 --part questions', 'questions.html');
   const key = await saved('paxos --seed 7 --questions 1 --part key', 'key.html');
