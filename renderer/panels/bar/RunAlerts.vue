@@ -1,9 +1,11 @@
 <script setup lang="ts">
-/** Warns that the run does not replay exactly, or misses its expectations. *Checks* has the details. */
+/** Warns that the run does not replay exactly, misses its expectations, or gave a client a wrong reply. */
 import { ListChecks, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
 import { exactnessOf, expectationsText } from '../../actions/status-actions.ts';
 import { useTimeline } from '../../stores/time/timeline.ts';
+import { useLinearizability } from '../../stores/linearizability.ts';
+import { useShownLesson } from '../../stores/shown-lesson.ts';
 import { useRun } from '../../stores/run.ts';
 import { useUi } from '../../stores/ui.ts';
 
@@ -11,9 +13,22 @@ const timeline = useTimeline();
 const run = useRun();
 const ui = useUi();
 const isInexact = computed(() => exactnessOf({ run, timeline }) === 'not exact');
+const history = useLinearizability();
+const lesson = useShownLesson();
+/** A program has a verdict of its own in the bar, and a lesson explains its own failures. */
+const hasWrongReply = computed(() => history.alarm && run.program === null && !run.withholds && !lesson.shown);
 </script>
 
 <template>
+  <button
+    v-if="hasWrongReply"
+    type="button"
+    class="bar-chip alarm"
+    aria-label="A client got a wrong reply"
+    @click="ui.showBelow('history')"
+  >
+    <TriangleAlert aria-hidden="true" />wrong reply
+  </button>
   <button
     v-if="timeline.conclusion.state !== 'passed'"
     type="button"

@@ -31,9 +31,9 @@ export function useIslandPositions() {
   }
 
   function begin(): void {
-    const given = run.session?.stage ?? [];
-    places = given.length > 0 ? given : load(storageKey());
-    lastSent = JSON.stringify(given);
+    // Only this run's partitions go into its file: those of an earlier run could give a challenge's solution away.
+    places = run.session?.stage ?? [];
+    lastSent = JSON.stringify(places);
   }
 
   function recall(groups: Groups): Islands | null {
@@ -58,7 +58,9 @@ export function useIslandPositions() {
     const text = JSON.stringify(places);
     if (text === lastSent) return;
     lastSent = text;
-    store(storageKey(), text);
+    const own = new Set(places.map((one) => keyOf(Object.keys(one))));
+    const earlier = load(storageKey()).filter((one) => !own.has(keyOf(Object.keys(one))));
+    store(storageKey(), JSON.stringify([...earlier, ...places].slice(-PARTITIONS_MAX)));
     void bridge.request('stage:places', { run: session.run, places: [...places] });
   }
 

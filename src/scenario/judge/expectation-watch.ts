@@ -43,7 +43,9 @@ export class ExpectationWatch {
 
   missed(scheduler: Scheduler): readonly string[] {
     if (this.#missed !== null || scheduler.now < this.#until) return this.#missed ?? [];
-    return (this.#missed = this.#commands.list(unrunCommands(scheduler, scheduler.scriptProgress(), scheduler.now)));
+    // The window plays on after the scenario's end, which the expectations do not see.
+    const run = { header: scheduler.header, journal: scheduler.journal.filter(({ at }) => at < this.#until) };
+    return (this.#missed = this.#commands.list(unrunCommands(run, scheduler.scriptProgress(), this.#until)));
   }
 
   save(): WatchState {

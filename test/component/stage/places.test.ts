@@ -139,3 +139,12 @@ it(
     expect((await saved()).stage).not.toEqual(dragged);
   },
 );
+
+it('a run’s file holds no partition of an earlier run with its seed', SLOW, async () => {
+  const { bridge, run, files } = await partitionedStage();
+  await run.newRun({ nodes: 5, seed: run.session!.header.seed });
+  await run.command(partition([[1], [2, 3, 4, 5]]));
+  await settledPlaces();
+  await files.save(true);
+  expect(JSON.parse(bridge.saved('counter.synod')).stage.flatMap(Object.keys)).toEqual(['1', '2,3,4,5']);
+});

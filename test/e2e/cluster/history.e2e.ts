@@ -11,6 +11,7 @@ test('a stale read is reported as not linearizable, and Enter seeks to it @slow'
   await app.openStory('stale-read');
   await app.advance(60);
   await expect(page.getByText('The client history is not linearizable')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'A client got a wrong reply' })).toBeVisible();
   await page.getByRole('button', { name: 'Show the history' }).click();
   await expect(page.getByRole('tab', { name: 'History' })).toHaveAttribute('aria-selected', 'true');
   await expect(panel(person).getByRole('status').first()).toHaveText('Not linearizable');
@@ -96,7 +97,9 @@ test('the window says which command never ran, and which operation was not judge
   await app.advance(9);
   await expect(page.getByText(/"restart n1" .* never ran: .* before the condition was armed/)).toBeVisible();
   await page.getByRole('button', { name: 'Expectations: incomplete, 0 of 1 met' }).click();
-  await expect(page.getByRole('region', { name: 'Expectations' })).toContainText('nobody proposes "redd"');
+  await expect(page.getByRole('region', { name: 'Expectations' })).toContainText(
+    /Incomplete: .*nobody proposes "redd".*"restart n1" .* never ran/,
+  );
   const operations = [
     { client: 'a', operation: 'put x = 1', result: 'done', invoked: 1, returned: 2 },
     { client: 'b', operation: 'get x', result: null, invoked: 3, returned: 4 },

@@ -8,7 +8,7 @@ export function consentText({ command, cwd }: AllowedLaunch, hasChanged = false)
     `Folder:\n${escapeInvisible(cwd)}`,
     ...(goLabOf(command) ? ['Synod builds this lab with your Go, and runs it.'] : []),
     'The program can do everything that you can do on this computer. Run it only if you trust it. ' +
-      'Synod asks again for another scenario, and after the program’s files have changed.',
+      'Synod asks again for another scenario, and after the program’s files have changed, but not when you rerun it.',
   ].join('\n\n');
 }
 

@@ -103,6 +103,9 @@ test.each([
   expect(open.consent).not.toHaveBeenCalled();
   await expect(open.files.openPath(join(folder, 'a.yaml'), null)).rejects.toThrow(CANCELLED);
   expect(open.consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, false, true);
+  // The user has now declined these files.
+  await expect(open.programs.rerun()).rejects.toThrow(CANCELLED);
+  expect(await handleRequest(open.handlers, 'program:start', choices, () => {})).toMatchObject({ ok: false });
 
   const { programs, service, handlers, consent, probe } = await launch('run.synod');
   await expect(service.step()).rejects.toThrow(CANCELLED);
