@@ -66,6 +66,8 @@ export interface StageTally extends TestStage {
   started: number;
   running: number;
   passed: number;
+  /** The rounds that passed, although none of the stage's faults struck. They count for the test, not for the stage. */
+  spared: number;
   invoked: number;
   answered: number;
   /** Why the stage has no verdict although rounds may have passed. */
@@ -110,7 +112,7 @@ export class TestTally {
       // A lock-step round mixes the faults, and a lab has its own evidence for each part.
       const isSingle = request.mode === 'lock-step' || this.lab !== null;
       const needed = skipped ? 0 : isSingle ? 1 : (stage.wallClockRounds ?? Math.max(1, faults.length));
-      const counts = { started: 0, running: 0, passed: 0, invoked: 0, answered: 0 };
+      const counts = { started: 0, running: 0, passed: 0, spared: 0, invoked: 0, answered: 0 };
       return [{ ...stage, faults, skipped, needed, ...counts, doubt: '' }];
     });
   }
@@ -120,7 +122,7 @@ export class TestTally {
     const hasStruck = stage.faults.length === 0 || stage.commands.some((type) => commands.includes(type));
     if (stage.name === TRACES)
       [this.traces, stage.passed] = [result.traces, this.tracesThat('passed', result.traces).length];
-    else if (state === 'passed' && hasStruck) stage.passed++;
+    else if (state === 'passed') stage[hasStruck ? 'passed' : 'spared']++;
     if (stage.name !== TRACES && (state === 'passed' || state === 'undecided')) this.rounds++;
     if (state === 'passed') for (const fault of faults) this.tried.add(fault);
     if (state === 'undecided') this.undecided++;
@@ -189,7 +191,7 @@ export class TestTally {
   }
 
   private lineOf(stage: StageTally, current: StageTally | null): StageReport {
-    const { name, skipped, needed, started, running, passed: rounds, invoked, answered, doubt } = stage;
+    const { name, skipped, needed, started, running, passed: rounds, spared, invoked, answered, doubt } = stage;
     const { failure, stages } = this;
     const line = (state: StageReport['state'], text = '') => ({
       name,
@@ -201,7 +203,7 @@ export class TestTally {
     const noun = requestNoun(this.request.program);
     const served =
       stage.hasNoClients || noun === null ? ' without clients' : `, ${answered} of ${plural(invoked, noun)} answered`;
-    const counts = plural(rounds, 'round') + served;
+    const counts = plural(rounds, 'round') + (spared > 0 ? ` (and ${spared} without such a fault)` : '') + served;
     if (skipped) return line('skipped', skipped);
     if (failure?.stage === stage) return line('failed', failure.finding?.violation.check ?? 'not deterministic');
     if (name === TRACES && this.traces) {

@@ -4,19 +4,24 @@ import ballotShared from './traces/ballot-shared.yaml?raw';
 import commonestVote from './traces/commonest-vote.yaml?raw';
 import decisionErasesVote from './traces/decision-erases-vote.yaml?raw';
 import decisionOfOwnValue from './traces/decision-of-own-value.yaml?raw';
+import decisionRestoredWrongly from './traces/decision-restored-wrongly.yaml?raw';
 import decisionWithoutValue from './traces/decision-without-value.yaml?raw';
 import firstVote from './traces/first-vote.yaml?raw';
 import lateRefusalLowersRound from './traces/late-refusal-lowers-round.yaml?raw';
 import lateRefusalOfAccept from './traces/late-refusal-of-accept.yaml?raw';
 import lateRefusalOfPrepare from './traces/late-refusal-of-prepare.yaml?raw';
+import laterRoundNotSaved from './traces/later-round-not-saved.yaml?raw';
+import laterVoteNotSaved from './traces/later-vote-not-saved.yaml?raw';
 import lowerVoteOverwrites from './traces/lower-vote-overwrites.yaml?raw';
 import oldPromises from './traces/old-promises.yaml?raw';
 import ownValue from './traces/own-value.yaml?raw';
 import promiseNotCompared from './traces/promise-not-compared.yaml?raw';
 import promiseNotSaved from './traces/promise-not-saved.yaml?raw';
+import promiseSavedInPart from './traces/promise-saved-in-part.yaml?raw';
 import refusalCounted from './traces/refusal-counted.yaml?raw';
 import reportsPromisedBallot from './traces/reports-promised-ballot.yaml?raw';
 import voteNotSaved from './traces/vote-not-saved.yaml?raw';
+import voteRestoredWrongly from './traces/vote-restored-wrongly.yaml?raw';
 import votesAddedUp from './traces/votes-added-up.yaml?raw';
 
 /** For each classic mistake in Paxos, a trace that provokes it. */
@@ -41,4 +46,9 @@ export const mistakeTraces: { readonly [mistake: string]: string } = {
   'decision-without-value': decisionWithoutValue,
   'decision-erases-vote': decisionErasesVote,
   'decision-of-own-value': decisionOfOwnValue,
+  'promise-saved-in-part': promiseSavedInPart,
+  'vote-restored-wrongly': voteRestoredWrongly,
+  'later-vote-not-saved': laterVoteNotSaved,
+  'later-round-not-saved': laterRoundNotSaved,
+  'decision-restored-wrongly': decisionRestoredWrongly,
 };

@@ -3,10 +3,10 @@
  * it could account for what happened. Each text is a sentence.
  */
 import { nameOf } from '#protocols/kit/protocol.ts';
-import { getSorted } from '#util/sorted-map.ts';
+import { getSorted, sortedValues } from '#util/sorted-map.ts';
 import { orderRemark } from './ballot-order.ts';
 import { ballotText } from './ballot.ts';
-import type { Label, LabelAt } from './label.ts';
+import type { BallotLabel, Label, LabelAt, LabelledVote } from './label.ts';
 import { inBallot, type BrokenRule, type InstanceHistory } from './rules.ts';
 
 const WAYS_TO_STATE = {
@@ -25,7 +25,13 @@ export function assumptionsOf(
 ): string[] {
   const involved = [at, ...evidence].filter((one): one is LabelAt => one.label.is !== 'learned');
   const inferred = involved.find(({ label }) => label.inferred && label.is === 'accepted');
-  const miscount = needed === undefined ? null : miscountOf(history, at, needed);
+  // A node that is told of a decision relies on the count of the sender.
+  const on = at.label.is === 'learned' ? at.label.on : undefined;
+  const counter = on && on.is === undefined ? { ...at, node: on.from } : at;
+  const miscount =
+    needed === undefined
+      ? null
+      : (miscountOf(history, counter, needed) ?? (on && addedReportsOf(history, counter, needed)));
   const ballots = involved.flatMap(({ label }) => [label, label.vote ?? [], label.lowest ?? []].flat());
   // In a wrong order, a promise seems to deny a vote that the node gave itself.
   const order = (restsOnOrder && orderRemark(history, ballots)) || (unlabelled && orderRemark(history, null));
@@ -41,6 +47,24 @@ export function assumptionsOf(
     assumes === 'majorities' && !hasStatedQuorums && !miscount && !mayLack && WAYS_TO_STATE.majorities,
     assumes === 'phase 1' && WAYS_TO_STATE['phase 1'],
   ].filter((text) => typeof text === 'string');
+}
+
+/** Says so if the node has skipped phase 2 after a quorum of promises that report the value from different ballots. */
+function addedReportsOf(history: InstanceHistory, { node, label }: LabelAt<Label>, needed: number): string | null {
+  const promises = (history.received[node] ?? []).filter((one) => one.label.is === 'promise');
+  const own = sortedValues(history.votes)
+    .flat()
+    .findLast((one) => one.node === node)?.label;
+  const isAddedUp = (ballot: string): boolean => {
+    if (inBallot(history.proposals, ballot).some((one) => one.node === node)) return false;
+    // A node that calls its own acceptor gets no promise from it.
+    const reports = new Map<number, BallotLabel | LabelledVote | undefined>([[node, own]]);
+    for (const one of promises) if (one.label.ballot === ballot) reports.set(one.node, one.label.vote);
+    const ballots = [...reports.values()].flatMap((vote) => (vote && vote.value === label.value ? vote.ballot : []));
+    return ballots.length >= needed && new Set(ballots).size > 1;
+  };
+  if (!promises.some((one) => isAddedUp(one.label.ballot))) return null;
+  return `The promises that ${nameOf(node)} had received report votes of different ballots, and those do not add up`;
 }
 
 /** Says which answers must not be counted, if the node has a quorum only with them. */

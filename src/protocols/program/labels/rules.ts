@@ -233,15 +233,17 @@ export function learnedChosen(
   // A node that is told of a decision has counted no votes.
   if (choice && on && on.is === undefined)
     return { text: `${learned}, but ${instead}`, evidence: choice, isCertain: true };
-  // Smaller quorums explain nothing if the node was refused, or was told by one that had heard of no vote.
-  const isCounted =
-    on !== undefined && on.is === undefined
-      ? silent.length > 0 || (received[on.from] ?? []).some(({ label }) => label.is === 'accepted')
-      : on?.is !== 'nack' && on?.is !== 'prepare';
+  // Smaller quorums explain nothing if the node was refused, or was told by one that had no vote for the value.
+  const isTold = on !== undefined && on.is === undefined;
+  const isCounted = isTold
+    ? silent.some((one) => one.node === on.from) ||
+      (received[on.from] ?? []).some(({ label }) => label.is === 'accepted' && label.value === value)
+    : on?.is !== 'nack' && on?.is !== 'prepare';
   return {
     text: `${learned}, but ${why}${instead ? `. ${instead}` : ''}`,
     evidence: tallies.flat(),
     unlabelled,
+    ...(isTold && { needed: size }),
     // With a quorum of one, a proposer learns from its own vote alone.
     ...(isCounted && tallies.length + silent.length > 0 && { assumes: 'majorities', needed: size }),
   };

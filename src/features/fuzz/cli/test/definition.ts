@@ -19,7 +19,7 @@ export const testDefinition = defineCommand(
     name: 'test',
     summary: 'Test your program with partitions, loss and crashes',
     details:
-      'It exits with 0 only if every check was made, none failed, and the program serves after every fault. The first finding is explained and saved.',
+      'It exits with 0 only if every rule was checked, no check failed, and the program serves after every fault. The first finding is explained and saved.',
     options: {
       ...programOptions,
       seconds: option(
@@ -36,7 +36,10 @@ export const testDefinition = defineCommand(
       out: option(folder, 'save a finding in DIR; by default in a temporary folder'),
       threads,
       ...requirement('requireLabels', 'a program that decides values without the labels that its rules need'),
-      ...requirement('requireComplete', 'rounds that reached no verdict, or classic traces that could not be played'),
+      ...requirement(
+        'requireComplete',
+        'rounds that reached no verdict, or more unplayed classic traces than passed ones; fewer are always accepted',
+      ),
       strict,
       json: flag('print JSON Lines: one object per stage, then the summary'),
     },

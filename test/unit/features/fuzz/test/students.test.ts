@@ -7,6 +7,7 @@ import { decreeMistakes, decreePrograms, decreeStyles } from '#test/support/prog
 import { decreeShapes } from '#test/support/programs/decree-shapes.ts';
 import type { Edit } from '#test/support/programs/program-bugs.ts';
 import { playProgram, startFor } from '#test/support/programs/program-trace.ts';
+import { safeSaving, savedStateMistakes } from '#test/support/programs/saved-state.ts';
 import {
   EXPIRING_PROMISE,
   proposerShapes,
@@ -32,6 +33,21 @@ it.each(Object.entries(studentMistakes))('a trace catches a Paxos that %s', (_, 
   expect(played(mistakeTraces[trace]!, decreeStyles['one learner']).exitCode).toBe(0);
 });
 
+describe.each(Object.entries(savedStateMistakes))('the trace %s', (trace, mistakes) => {
+  it.each(Object.entries(mistakes))('catches a Paxos that %s', (_, edits) => {
+    expect(played(mistakeTraces[trace]!, edits).exitCode).toBe(6);
+  });
+
+  it.each(Object.entries(safeSaving))('passes a Paxos that %s', (_, edits) => {
+    expect(played(mistakeTraces[trace]!, edits).exitCode).toBe(0);
+  });
+
+  it('finds no violation in any correct shape', SLOW, () => {
+    const correct = Object.entries({ ...decreeStyles, ...decreeShapes, ...proposerShapes, ...safeDepartures });
+    expect(correct.filter(([, edits]) => played(mistakeTraces[trace]!, edits).violation)).toEqual([]);
+  });
+});
+
 describe('the classic traces', SLOW, () => {
   const shapes = { ...proposerShapes, ...decreeShapes };
   /** Such a proposer never sends the message that these traces move. */
@@ -40,6 +56,10 @@ describe('the classic traces', SLOW, () => {
       'lower-vote-overwrites',
       'ballot-reused-after-restart',
       'late-refusal-lowers-round',
+      'promise-saved-in-part',
+      'vote-restored-wrongly',
+      'later-vote-not-saved',
+      'later-round-not-saved',
     ],
   };
 
@@ -50,6 +70,11 @@ describe('the classic traces', SLOW, () => {
 
   it.each(Object.entries(proposerShapes))('catch old promises in a proposer with %s', (_, shape) => {
     expect(played(mistakeTraces['old-promises']!, [...editsOf('an old promise'), ...shape]).exitCode).toBe(6);
+  });
+
+  it.each(Object.entries(proposerShapes))('catch a promise restored as the vote’s ballot, with %s', (_, shape) => {
+    const edits = savedStateMistakes['vote-restored-wrongly']!['restores its promise as its vote’s ballot']!;
+    expect(tested([...edits, ...shape]).finding?.violation.check).toBe('PromiseTruthful');
   });
 
   it('catch a proposer that does not count itself, and ignores the reported vote', () => {
@@ -141,6 +166,40 @@ describe('a finding', () => {
     );
   });
 
+  describe('on an announcement', () => {
+    const TWO_BALLOTS = `n1 prepares 1 for red with n1, n2
+      n1 sends accept to n1
+      n1 prepares 2 with n1, n2
+      n1 sends accept to n2`;
+    const textOf = (steps: string, ...edits: Edit[]) =>
+      played(traceOf(steps), [...decreeStyles['one learner'], ...edits]).violation!.text;
+
+    it('says that the announcer added up the votes that promises reported', () => {
+      const shortcut: Edit = [
+        'const [highest]',
+        `if ([...this.promises.values()].every((one) => one?.value === vote?.value) && vote)
+          return this.broadcast({ type: 'decided', value: vote.value });
+        const [highest]`,
+      ];
+      const steps = `${TWO_BALLOTS}\ndrop accepted from n2 to n1\nn1 prepares 3 with n1, n2\ndeliver decided from n1 to n3`;
+      expect(textOf(steps, shortcut)).toMatch(
+        /n1 had received report votes of different ballots, and those do not add up$/,
+      );
+    });
+
+    it('says that the announcer added up the votes that it received', () => {
+      const steps = `${TWO_BALLOTS}\ndeliver accepted from n1, n2 to n1\ndeliver decided from n1 to n3`;
+      expect(textOf(steps, ...editsOf('votes that are added up'))).toMatch(
+        /n1 had received votes of different ballots, and those do not add up$/,
+      );
+    });
+
+    it('suggests smaller quorums if the announcer counted the votes of one ballot', () => {
+      const steps = `${TWO_BALLOTS}\ndeliver accepted from n2 to n1\ndeliver decided from n1 to n3`;
+      expect(textOf(steps, ['!== this.majority', '!== 1'])).toContain('quorum_sizes');
+    });
+  });
+
   it.each<[string, string, readonly Edit[]]>([
     ['promise', 'the timer unlock', EXPIRING_PROMISE],
     ['promise', '"nack"', editsOf('takes a refusal of a prepare for its promise')],
@@ -156,4 +215,11 @@ describe('a finding', () => {
   it('quotes no such step if the promise was never saved', () => {
     expect(tested(editsOf('a promise that is not saved')).finding!.violation.text).not.toContain('changed the saved');
   });
+});
+
+it('the rounds on the lines of the stages add up to those of the test', SLOW, () => {
+  const { stages } = countedTest(decreePrograms([]), { instances: 1 }).report;
+  const counts = stages.map(({ text }) => /^(\d+) rounds?(?: \(and (\d+) without such a fault\))?/.exec(text) ?? []);
+  expect(counts.some(([, , spared]) => spared)).toBe(true);
+  expect(counts.reduce((sum, [, struck = 0, spared = 0]) => sum + Number(struck) + Number(spared), 0)).toBe(20);
 });

@@ -122,6 +122,11 @@ describe('the traces of a test', SLOW, () => {
       'ballot-reused-after-restart',
       'commonest-vote',
       'decision-erases-vote',
+      'promise-saved-in-part',
+      'vote-restored-wrongly',
+      'later-vote-not-saved',
+      'later-round-not-saved',
+      'decision-restored-wrongly',
     ]);
   });
 });
