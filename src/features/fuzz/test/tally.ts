@@ -122,7 +122,8 @@ export class TestTally {
     const hasStruck = stage.faults.length === 0 || stage.commands.some((type) => commands.includes(type));
     if (stage.name === TRACES)
       [this.traces, stage.passed] = [result.traces, this.tracesThat('passed', result.traces).length];
-    else if (state === 'passed') stage[hasStruck ? 'passed' : 'spared']++;
+    else if (state === 'passed' && hasStruck) stage.passed++;
+    else if (state === 'passed') stage.spared++;
     if (stage.name !== TRACES && (state === 'passed' || state === 'undecided')) this.rounds++;
     if (state === 'passed') for (const fault of faults) this.tried.add(fault);
     if (state === 'undecided') this.undecided++;

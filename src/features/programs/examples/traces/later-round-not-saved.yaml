@@ -11,6 +11,7 @@ trace:
   - deliver prepare 2 from n1 to n2, n3
   - duplicate promise from n2, n3 to n1
   - deliver promise from n2, n3 to n1
+  - n1 sends accept to n2
   - n3 prepares 1 with n1
   - n1 crashes
   - n1 restarts
