@@ -96,7 +96,8 @@ export function useArrangement(size: Ref<ElementSize>, room: Ref<Rect>, isSlide:
     layout.value = isNew ? layOutAroundCards(cards, { ...request, memory: centred(found) }) : found;
     if (found.overflows || stage.leastHeight > 0) stage.leastHeight = heightNeeded(request);
     memory = layoutMemoryOf(layout.value);
-    places.note(memory.islands, drop === null && !hasNewIsland);
+    // Until its first frame, a new run is drawn with the islands of the one before.
+    if (run.frameRun === run.session?.run) places.note(memory.islands, drop === null && !hasNewIsland);
   }
 
   /** Shows `groups` optimistically, with `nodes` at `at`, while `command` requests the change. */

@@ -3,6 +3,8 @@ import { whyNotChecked } from '#protocols/program/checks/unchecked.ts';
 import { isProgram, DECIDING_PROGRAM, PROGRAM } from '#protocols/program/config.ts';
 import { LINEARIZABILITY } from '#cluster/checks/linearizability/check.ts';
 import { createRecheck, violationKey, type Recheck, type RecheckState } from '#cluster/checks/recheck.ts';
+import { VIOLATIONS_MAX } from '#cluster/checks/monitor.ts';
+import { ENGINE_FORGETS_NOTHING } from '#protocols/kit/engine.ts';
 import { Observer } from '#cluster/script/conditions.ts';
 import type { RunEvent } from '#cluster/events/events.ts';
 import type { RunHeader, RunPlace } from '#cluster/setup/run.ts';
@@ -105,6 +107,7 @@ export class ExpectationJudge {
   private readonly until: number;
   private readonly protocol: string;
   private readonly hasClients: boolean;
+  private readonly recordsFirsts: boolean;
   private readonly observer: Observer;
   private readonly cases: readonly ExpectationCase[];
   private open: ExpectationCase[];
@@ -150,6 +153,7 @@ export class ExpectationJudge {
     this.isInStep = from?.isInStep ?? false;
     this.protocol = protocol.name;
     this.hasClients = run.clients > 0;
+    this.recordsFirsts = run.engine >= ENGINE_FORGETS_NOTHING;
     this.hintAt = (event) => (unplaced === undefined ? null : strayHint(event, protocol, unplaced));
     this.hint = from?.hint ?? null;
     this.finalStep = finalStep;
@@ -245,8 +249,10 @@ export class ExpectationJudge {
   /** Follows an event with the violations that it reveals. */
   private corrected(event: RunEvent): readonly RunEvent[] {
     if (this.recheck === null) return [event];
-    const found = this.recheck.take(event).map((one): RunEvent => ({ ...one, type: 'violation' }));
-    return [event, ...found];
+    const found = this.recheck.take(event).map((one) => ({ ...one, type: 'violation' as const }));
+    // A run that records all first violations has them in their own place, after the rest of their step.
+    const isRecorded = this.recordsFirsts && this.violated.size < VIOLATIONS_MAX;
+    return [event, ...(isRecorded ? found.filter((one) => this.violated.has(violationKey(one))) : found)];
   }
 
   /** False for a violation of a check that has failed in that slot before. Call once for each event. */

@@ -73,7 +73,9 @@ export function remarksOn(given: unknown, scenario: Scenario): Remark[] {
   const caution = protocol.caution?.(config) ?? null;
   if (caution !== null) found.push({ path: ['config', caution.field], message: caution.text });
   found.push(...systemRemarks(scenario, config as Plain), ...givenRemarks(scenario));
-  return found;
+  // A file that gives an end of seconds in µs, as programs write them, means its other numbers as µs too.
+  const isInMicroseconds = typeof file.until === 'number' && file.until >= LONG_DEFAULT_US && !isError;
+  return isInMicroseconds ? found.map((remark) => ({ ...remark, isError: false })) : found;
 }
 
 /** Warns about settings that the real system cannot have, at the start or after a `configure`. */

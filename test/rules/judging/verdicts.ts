@@ -322,7 +322,7 @@ export const verdicts: RuleTable = {
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
     {
-      rule: 'a wrong reply fails a run',
+      rule: 'a wrong reply fails synod run',
       edit: ["history?.verdict === 'violation' &&", 'false &&'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a run with %s exits with %i'],
     },
@@ -363,7 +363,7 @@ export const verdicts: RuleTable = {
   ],
   'src/session/terminal/program/findings.ts': [
     {
-      rule: 'a failed process fails a run',
+      rule: 'a failed process fails synod run',
       edit: ['if (failures.length > 0)', 'if (false)'],
       test: ['unit/session/terminal/run/conclude.test.ts', 'a program with %s has its finding'],
     },

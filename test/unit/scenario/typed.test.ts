@@ -145,6 +145,11 @@ describe('a time without a unit', () => {
 });
 
 describe('a likely mistake is accepted with a warning', () => {
+  test('a small moment without a unit only gets a warning if the end is written in µs too', () => {
+    const { remarks } = read('until: 30000000\ncommands: [{ at: 5000, type: crash, node: n1 }]\n');
+    expect(remarks).toEqual([expect.stringContaining('commands[0].at was read as 5 ms')]);
+  });
+
   test('a scenario gets a warning for a small setting without a unit', () => {
     const load = parseScenario('synod: 1\ntitle: T\nprotocol: multipaxos\nconfig: { load: { pause: 5 } }\n', 'a.yaml');
     expect(load.remarks).toEqual([expect.stringContaining('line 4: config.load.pause was read as 5 µs')]);

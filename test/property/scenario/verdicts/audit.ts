@@ -76,8 +76,8 @@ export function auditVerdicts({ header, until: planned }: Omit<JudgedRun, 'name'
   });
   const ending = { at: scene.world.byHand ? cluster.now : until, digest: cluster.scheduler.log.digest };
   report.events(cluster.scheduler.log.since(LOG_START)!);
-  report.end(ending);
-  const summary = JSON.parse(JSON.stringify(report.summary(ending))) as Summary;
+  const conclusion = report.end(ending);
+  const summary = JSON.parse(JSON.stringify(report.summary(ending, conclusion))) as Summary;
 
   const [wrong, covered] = [[] as string[], new Set<string>()];
   let facts = 0;

@@ -2,6 +2,9 @@
  * The reference for conditions. For each form in the manual, it writes a sentence about a run and lists the moments at
  * which that sentence comes true. Sentences are about things that happened, or differ from one in a single word.
  */
+import { checkHistory } from '#cluster/checks/linearizability/check.ts';
+import { HistoryRecorder } from '#cluster/checks/linearizability/history.ts';
+import { createRecheck, violationKey } from '#cluster/checks/recheck.ts';
 import { isDeepStrictEqual as equal } from 'node:util';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
 import type { Rank } from '#protocols/kit/votes/rank.ts';
@@ -17,6 +20,29 @@ export interface Question {
   readonly hits: readonly Hit[];
   /** The number in the sentence, if it begins with one. */
   readonly count?: number;
+  /** The steps that break a check again in a slot, which no event reports. Only a window that opens late counts one. */
+  readonly repeats?: readonly Hit[];
+  /** The first wrong reply, which counts at the end of the window if nothing else has decided. */
+  readonly wrongReply?: Hit | undefined;
+}
+
+function repeatedViolations({ events, scene: { header, protocol } }: History) {
+  const recheck = createRecheck(header, protocol, undefined, true)!;
+  const reported = new Set<string>();
+  return events.flatMap((event) => {
+    const again = recheck.take(event).filter((one) => reported.has(violationKey(one)));
+    if (event.type === 'violation') reported.add(violationKey(event));
+    // It comes between its event and the next.
+    return again.map(({ check }) => ({ check, seq: event.seq + 0.5, at: event.at }));
+  });
+}
+
+function firstWrongReply(history: History): Hit | undefined {
+  const recorder = new HistoryRecorder();
+  return history.events.find((event) => {
+    recorder.take(event);
+    return event.type === 'return' && checkHistory(recorder.history()).type === 'violation';
+  });
 }
 
 interface Fact extends Moment {
@@ -233,9 +259,15 @@ export const references: Readonly<Record<string, Reference>> = {
       random,
       all.length > 0 ? all.map(({ check }) => check) : checkNames(history.scene.header.protocol),
     );
-    return { text: `${name} violated`, hits: all.filter(({ check }) => check === name) };
+    const repeats = all.length === 0 ? [] : repeatedViolations(history).filter(({ check }) => check === name);
+    return { text: `${name} violated`, hits: all.filter(({ check }) => check === name), repeats };
   },
-  'a check violated': (history) => ({ text: 'a check violated', hits: history.of('violation') }),
+  'a check violated': (history) => ({
+    text: 'a check violated',
+    hits: history.of('violation'),
+    repeats: history.of('violation').length === 0 ? [] : repeatedViolations(history),
+    wrongReply: firstWrongReply(history),
+  }),
   'n1 learns [VALUE] [in instance N]': about(
     ({ learnings }) => learnings,
     (say) => say.ask(say.server(), 'learns', say.maybe(say.value()), say.maybe(say.slot('in slot'))),

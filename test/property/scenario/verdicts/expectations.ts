@@ -104,8 +104,12 @@ export function drawAnswers(history: History, until: number, random: Random): An
             ...(after === null ? [] : ['after']),
           ];
           if (opening === undefined) return { text, forms, isMet: false, at: null };
-          const hits = counted(inside.filter(({ at }) => at <= opening.at + within));
-          const { min, max } = subject;
+          const isInWindow = ({ seq, at }: Hit) => seq > opening.seq && at <= opening.at + within;
+          const repeats = after === null ? [] : (subject.repeats ?? []).filter(isInWindow).slice(0, 1);
+          const hits = counted([...inside.filter(({ at }) => at <= opening.at + within), ...repeats]);
+          const { min, max, wrongReply } = subject;
+          if (hits.length === 0 && wrongReply && isInWindow(wrongReply))
+            return { text, forms, isMet: max > 0, at: null };
           const named = hits.length < min ? undefined : max === Infinity ? hits[min - 1] : (hits[max] ?? hits.at(-1));
           return {
             text,

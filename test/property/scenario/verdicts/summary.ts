@@ -204,6 +204,11 @@ export const fieldReferences: Readonly<Record<string, FieldReference>> = {
     compare('reason', given!.verdict === 'reachable' || (given!.why !== null && given!.history.length === 0), true);
   },
   steps: checkSteps,
+  conclusion({ conclusion, expectations }, _, compare) {
+    if (expectations.some(({ state }) => state === 'broken')) compare('state', conclusion.state, 'failed');
+    const isAllMet = expectations.every(({ state, warning }) => state === 'met' && warning === undefined);
+    if (conclusion.state === 'passed') compare('all met', isAllMet, true);
+  },
   traceNotes: (_, history, compare) =>
     compare(
       'ran on',
@@ -293,12 +298,13 @@ export function checkText(text: string, summary: Summary, history: History, comp
   compare('history', text.includes('NOT LINEARIZABLE'), linearizability === 'violation');
   compare('given', /^ {2}given +(\w+)/m.exec(text)?.[1], given?.verdict);
   const verdicts = lines.filter((line) => line.startsWith('  expected '));
-  const word = (state: string): string => (state === 'met' ? state : state.replace('-', ' ').toUpperCase());
+  const word = ({ state, warning }): string =>
+    state !== 'met' ? state.replace('-', ' ').toUpperCase() : warning === undefined ? state : 'NOT TESTED';
   compare(
     'expectations',
     verdicts,
     expectations.map(
-      (one) => `  expected ${one.text}: ${word(one.state)}, ${one.why}${one.restsOn ? ` (${one.restsOn})` : ''}`,
+      (one) => `  expected ${one.text}: ${word(one)}, ${one.why}${one.restsOn ? ` (${one.restsOn})` : ''}`,
     ),
   );
   for (const { slot, ballot, quorum, acceptedBy, knownTo } of summary.chosen) {

@@ -135,7 +135,7 @@ describe('checkHistory', () => {
     ['a stale read', reading('nothing'), {}, 'violation', 6],
     ['a story', 'stale-read', {}, 'violation', 6],
     ['no operation', { operations: [] }, {}, 'none', 7],
-    ["Jepsen's entries without a success", failed, { requireComplete: true }, 'linearizable', 7],
+    ["Jepsen's entries without a success", failed, {}, 'unanswered', 7],
   ])('a history of %s gets its verdict and exit code', async (_, history, options, verdict, exitCode) => {
     expect(await checkHistory(history, options)).toMatchObject({ verdict, exitCode });
   });
