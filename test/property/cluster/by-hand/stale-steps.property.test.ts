@@ -4,7 +4,7 @@ import { runScenario } from '../../../../src/index.ts';
 import { breadth } from '#test/support/breadth.ts';
 
 test.each(['raft', 'multipaxos', 'zab'])(
-  'in %s, a step calls a read stale exactly if the history is not linearizable, and strict then fails',
+  'in %s, a step calls a read stale exactly if the history is not linearizable, and the run then fails',
   async (protocol) => {
     const seen = new Set<boolean>();
     for (let seed = 1; seed <= breadth(6, 60); seed++) {
@@ -21,7 +21,7 @@ test.each(['raft', 'multipaxos', 'zab'])(
       const result = await runScenario({ protocol, nodes: 3, config: { reads: 'local' }, trace }, { strict: true });
       const isStale = JSON.stringify(result.steps).includes('That read is stale');
       expect([result.linearizability, result.exitCode], `seed ${seed}`).toEqual(
-        isStale ? ['violation', 7] : ['linearizable', 0],
+        isStale ? ['violation', 6] : ['linearizable', 0],
       );
       seen.add(isStale);
     }

@@ -66,7 +66,7 @@ test.each([
   [withGoal('blue chosen after n1 restarts'), /Add "restart" to "moves"/],
   [HOMEWORK.replace(/commands:\n.*\n.*\n/, '').replace('blue chosen', 'chosen'), /nobody proposes a value/],
   [HOMEWORK.replace('30 s', '8 s'), /line 7: commands\[1\].at is 10 s, but the challenge ends at 8 s/],
-  [HOMEWORK.replace('30 s', '30'), /ends at 30 µs, so this command and 1 more never count/],
+  [HOMEWORK.replace('30 s', '30 µs'), /ends at 30 µs, so this command and 1 more never count/],
   [HOMEWORK.replace('at: 10 s', 'when: Red chosen'), /line 7: commands\[1\] names "Red".*Did you mean "red"/],
   [HOMEWORK.replace('until', '  - { at: 2 s, type: restart, node: n2 }\nuntil'), /line 8: .*is skipped .*n2 is up/],
   [HOMEWORK.replace('[crash]', '[restart, mend]'), /line 11: challenge.moves has no move that can be made/],
