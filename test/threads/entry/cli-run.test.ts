@@ -27,7 +27,7 @@ async function run(args: readonly string[], env?: NodeJS.ProcessEnv) {
 
 it('the thread and inline hosts print the same run, and threads leave no temporary files', SLOW, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'synod-cli-'));
-  const args = ['run', scenario, '--until', '30', '--host'];
+  const args = ['run', scenario, '--host'];
   const [threads, inline] = await Promise.all([
     run([...args, 'threads'], { ...process.env, TMPDIR: folder }),
     run([...args, 'inline']),
@@ -83,7 +83,7 @@ it.runIf(POSIX)('SIGINT ends the run with its summary', SLOW, async () => {
   child.kill('SIGINT');
   const [code] = (await once(child, 'close')) as [number | null];
   expect(output).toMatch(
-    /Ended at \d\d:\d\d\.\d{3} of virtual time, after \d+ events\n[^]*digest {3}[0-9a-f]+\n(\nFrom .*\n0:00 .*\n)?$/,
+    /Ended at \d\d:\d\d\.\d{3} of virtual time, after \d+ events\n[^]*digest {3}[0-9a-f]+\n(\nFrom .*\n0:00 .*\n)?\nPassed: .*was stopped at.*\n$/,
   );
   expect(code).toBe(0);
 });
@@ -198,8 +198,9 @@ describe('a saved run', () => {
 
   it('a saved run can be replayed in part', SLOW, async () => {
     const { code, lines } = await run(['replay', file, '--until-event', '100', '--json']);
-    expect(code).toBe(0);
-    expect(last(lines)).toMatchObject({ events: 100, exact: null });
+    // The file's expectations are still open then.
+    expect(code).toBe(7);
+    expect(last(lines)).toMatchObject({ events: 100, exact: null, conclusion: { state: 'incomplete' } });
     expect(lines).toHaveLength(102);
   });
 

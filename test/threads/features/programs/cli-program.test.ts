@@ -70,7 +70,11 @@ test('a saved run and a finding hold the home folder as ~, and still start the p
 
 test.each([
   ['garbage', 0, /warning {2}n1 .*hello[^]*program {2}exact[^]*Linearizable; \d+ of/],
-  ['random', 4, /NOT EXACT: two processes of n1 answered line 1 differently\n +input .*init[^]*verdict {2}Failed/],
+  [
+    'random',
+    4,
+    /NOT EXACT: two processes of n1 answered line 1 differently\n +input .*init[^]*\nFailed: the program is not deterministic/,
+  ],
   ['stale', 6, /Not linearizable; \d+ of/],
   ['mute', 7, /stderr {3}The last lines.*\n.* n1 \| n1 got [^]*Not passed: 0 of \d+ operations answered/],
 ])('a lock-step program with the flaw %s exits with %i', SLOW, async (flaw, code, text) => {
@@ -83,7 +87,8 @@ test.each([
 
 test.each([
   ['run --nodes 1 --clients 3 --seed 1 --until 5', 'stale', 6],
-  ['run --nodes 1', '', 0],
+  ['run --nodes 1 --until 2', '', 0],
+  ['run --nodes 1', 'mute', 7],
   ['test --nodes 1 --threads 1', '', 7],
 ])('with its output closed, %s %s exits with %i', SLOW, async (line, flaw, code) => {
   const child = start(line, `node my/node.mjs lock-step ${flaw}`);
@@ -136,5 +141,5 @@ test('the command after a lack of service fails until the program is fixed', SLO
   const line = /After an edit: .*synod\S* (run .*)/.exec(out)![1]!.replace(/ --program ".*"/, '');
   expect(await synod(line, stuck)).toMatchObject({ code: 7, out: expect.stringContaining('Service stopped') });
   const fixed = await synod(`${line} --until 10`, 'node my/node.mjs lock-step');
-  expect(fixed).toMatchObject({ code: 0, out: expect.not.stringContaining('violated') });
+  expect(fixed).toMatchObject({ code: 0, out: expect.stringContaining('Passed: no check was violated') });
 });
