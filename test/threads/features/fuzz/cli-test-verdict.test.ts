@@ -21,7 +21,8 @@ test.each([
   ['node.mjs', '', 0, /^Passed: /],
   ['node.mjs', '--strict', 7, /^Incomplete: --strict accepts no warning\. Agreement was not checked/],
 ])('a test of %s with "%s" exits with %i', (file, flags, code, lastLine) => {
-  const words = `test --runs 20 --threads 1 --nodes 1 ${flags}`.trim().split(' ');
+  // A single server that has no clients sends nothing that the network could lose.
+  const words = `test --runs 20 --threads 1 --nodes ${file === 'decree.mjs' ? 3 : 1} ${flags}`.trim().split(' ');
   const { status, stdout } = spawnSync(
     process.execPath,
     [join(outDir, 'cli', 'cli.cjs'), ...words, '--program', `node ${file}`],
