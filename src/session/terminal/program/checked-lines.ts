@@ -2,13 +2,12 @@
 import type { World } from '#cluster/world/world.ts';
 import { whyUnchecked } from '#protocols/program/availability.ts';
 import { reportChecks, uncheckedReports, type ProgramSort } from '#protocols/program/checks/unchecked.ts';
-import { DECIDING_PROGRAM } from '#protocols/program/config.ts';
 
 const indented = (text: string): string => `           ${text}`;
 
 export function checkedLines(world: World, checked: readonly string[], sort: ProgramSort): string[] {
   const names = checked.join(', ');
-  if (world.protocol === DECIDING_PROGRAM)
+  if (sort === 'decides')
     return [`  checked  ${names || 'nothing'}`, ...uncheckedReports(checked, 'decides').map(indented)];
   const why = whyUnchecked(world);
   const log =

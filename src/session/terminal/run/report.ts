@@ -30,7 +30,7 @@ import type { UnrunCommands } from '#scenario/waiting.ts';
 import { eventLine, RANK_FIELD } from '#view/exports/event-line.ts';
 import { lossTexts } from '#view/exports/loss-texts.ts';
 import type { ProgramWarning } from '#cluster/runner/program/link.ts';
-import { PROGRAM, programOf } from '#protocols/program/config.ts';
+import { DECIDING_PROGRAM, PROGRAM, programOf } from '#protocols/program/config.ts';
 import { outcomeLines, ProgramJudge, type ProgramOutcome } from '../program/outcome.ts';
 import { printableLine } from '#util/printable.ts';
 import { createRecheck, type Recheck } from '#cluster/checks/recheck.ts';
@@ -174,7 +174,7 @@ export class RunReport {
     at?: number,
   ): ProgramOutcome | undefined {
     this.#judge.expectations.reportChecks = checked;
-    if (this.#program !== null) this.#sort = reportedSort(run);
+    if (this.#program !== null) this.#sort = this.#world.protocol === DECIDING_PROGRAM ? 'decides' : reportedSort(run);
     return this.#program?.outcome(run, warnings, checked, at);
   }
 

@@ -30,3 +30,13 @@ test.each([
   );
   expect([status, stdout.trimEnd().split('\n').at(-1)]).toEqual([code, expect.stringMatching(lastLine)]);
 });
+
+test.each([
+  ['', 7, /^Incomplete: none of the five rules .* give --no-require-labels\.$/],
+  ['--no-require-labels', 0, /^Passed: .* Accepted: none of the five rules/],
+])('a single run of a Paxos without labels, with "%s", exits with %i', (flags, code, lastLine) => {
+  const words = `run --nodes 3 --seed 1 --until 20 --only checks ${flags}`.trim().split(' ');
+  const args = [join(outDir, 'cli', 'cli.cjs'), ...words, '--program', 'node decree.mjs'];
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+  expect([status, stdout.trimEnd().split('\n').at(-1)]).toEqual([code, expect.stringMatching(lastLine)]);
+});
