@@ -16,7 +16,9 @@ const isInexact = computed(() => exactnessOf({ run, timeline }) === 'not exact')
 const history = useLinearizability();
 const lesson = useShownLesson();
 /** A program has a verdict of its own in the bar, and a lesson explains its own failures. */
-const hasWrongReply = computed(() => history.alarm && run.program === null && !run.withholds && !lesson.shown);
+const hasWrongReply = computed(
+  () => history.judged?.verdict.type === 'violation' && run.program === null && !run.withholds && !lesson.shown,
+);
 </script>
 
 <template>

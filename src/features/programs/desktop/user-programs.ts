@@ -69,8 +69,6 @@ export class UserPrograms {
     'program:again': () => this.rerun(),
   };
   readonly #parts: UserProgramsDeps;
-  /** The programs that the user has declined since they last ran. Even the open program then asks before a rerun. */
-  readonly #declined = new Set<string>();
   #pendingRerun: Promise<SessionInfo> | null = null;
 
   constructor(parts: UserProgramsDeps) {
@@ -111,8 +109,7 @@ export class UserPrograms {
   /** A new run of the open program is like a rerun: the user may have edited it. */
   async #startListed(launch: AllowedLaunch, choices: StartChoices): Promise<SessionInfo> {
     const open = await this.#parts.service.recording().catch(() => null);
-    const isOpen = open?.launch != null && keyOf(open.launch) === keyOf(launch);
-    if (isOpen && !this.#declined.has(keyOf(launch))) return this.#start(launch, choices);
+    if (open?.launch?.command === launch.command && open.launch.cwd === launch.cwd) return this.#start(launch, choices);
     return this.#start(launch, choices, orCancel(await this.#askConsent(launch, false)));
   }
 
@@ -149,12 +146,7 @@ export class UserPrograms {
     const { service } = this.#parts;
     const { run, launch: known } = await service.recording();
     const { title, about, playback, notes } = await service.info();
-    const allowed =
-      known === null
-        ? await this.#locate(run.header)
-        : this.#declined.has(keyOf(known))
-          ? orCancel(await this.#askConsent(known, false))
-          : undefined;
+    const allowed = known === null ? await this.#locate(run.header) : undefined;
     const launch = known ?? allowed!.launch;
     const traits = await this.#probe(launch, namingOf(run.header), allowed);
     // The user may have opened another run meanwhile.
@@ -243,9 +235,20 @@ ${scenario.text}`);
     if (!isGuess && state === 'allowed') return request;
     const answer = await dialogs.consent(launch, isGuess, state === 'changed');
     if (answer === 'run') return request;
-    this.#declined.add(keyOf(launch));
+    if (state === 'changed') this.#withdrawFromOpenRun(launch);
     const cwd = answer === 'folder' ? await dialogs.folder() : null;
     return cwd === null ? null : this.#askConsent({ ...launch, cwd }, true, scenario);
+  }
+
+  /** The open run would start the files that the user has just declined. It now asks first, as a saved run does. */
+  #withdrawFromOpenRun({ command, cwd }: AllowedLaunch): void {
+    // The file that is being opened may hold up the service, so this must not wait for it.
+    this.#parts.service.recording().then(
+      (open) => {
+        if (open.launch?.cwd === cwd && isSameCommand(open.launch.command, command)) open.launch = null;
+      },
+      () => {},
+    );
   }
 
   /**
@@ -266,14 +269,10 @@ ${scenario.text}`);
         throw error instanceof Refusal ? new ProgramStartError(error.message, failure) : error;
       }),
     );
-    if (allowed === undefined) return traits;
-    this.#declined.delete(keyOf(launch));
-    await this.consents.add(allowed);
+    if (allowed !== undefined) await this.consents.add(allowed);
     return traits;
   }
 }
-
-const keyOf = ({ command, cwd }: AllowedLaunch): string => `${cwd}\n${withoutHome(command)}`;
 
 function orCancel(allowed: ConsentRequest | null): ConsentRequest {
   if (allowed === null) throw new TaskCancelledError();

@@ -76,7 +76,8 @@ export function exploreText(
       );
   } else {
     const unsearched = `Not all states were searched: ${count(frontier)} are to go. Narrow the scope, as with --quick, or raise the limit.`;
-    lines.push(complete ? 'All states were searched. Nothing is broken in any of them.' : unsearched);
+    const found = exploration.violatedBefore ? 'Nothing further is broken' : 'Nothing is broken in any of them';
+    lines.push(complete ? `All states were searched. ${found}.` : unsearched);
   }
   const never = sometimes.filter(({ seen }) => !seen);
   // A search stops at its counterexample, so what it has not seen by then says nothing about the scope.

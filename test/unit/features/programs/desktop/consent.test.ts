@@ -104,6 +104,7 @@ test.each([
   await expect(open.files.openPath(join(folder, 'a.yaml'), null)).rejects.toThrow(CANCELLED);
   expect(open.consent).toHaveBeenCalledExactlyOnceWith({ command: COMMAND, cwd: folder }, false, true);
   // The user has now declined these files.
+  await expect(open.service.setPlayback({ playing: true })).rejects.toThrow(CANCELLED);
   await expect(open.programs.rerun()).rejects.toThrow(CANCELLED);
   expect(await handleRequest(open.handlers, 'program:start', choices, () => {})).toMatchObject({ ok: false });
 
