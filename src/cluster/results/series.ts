@@ -25,19 +25,22 @@ export interface ServiceSeries {
 
 export function seriesOf(
   header: Pick<RunHeader, 'names'>,
-  records: readonly ServiceRecord[],
+  all: readonly ServiceRecord[],
   until: number,
 ): ServiceSeries {
+  // What follows a known difference says nothing about the imitated system, so its curves end there.
+  const end = all.findIndex(({ type }) => type === 'difference');
+  const records = end < 0 ? all : all.slice(0, end);
   const writes = records.filter((record) => record.type === 'answered').filter(({ request }) => !request.isRead);
   const decided = records.filter((record) => record.type === 'decided');
   const aborted = records.filter((record) => record.type === 'aborted');
-  const faults = periodsOf(header, records, until).flatMap(({ from, title, kind }) =>
+  const faults = periodsOf(header, all, until).flatMap(({ from, title, kind }) =>
     kind === 'start' ? [] : { at: from, text: title },
   );
   let total = 0;
   return {
     until,
-    service: serviceOf(records, until),
+    service: serviceOf(records, all[end]?.at ?? until),
     latencies: byInterval(writes, until).flatMap((group) => {
       const points = group.map(({ at, request }): SeriesPoint => [at, at - request.at]).sort((a, b) => a[1] - b[1]);
       return points.length === 1 ? points : [points[0]!, points.at(-1)!];
