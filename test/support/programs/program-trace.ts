@@ -18,11 +18,12 @@ export function startFor(text: string, instances?: number) {
 export function playProgram(
   { header, until, expected = null }: { header: RunHeader; until: number | null; expected?: Expected | null },
   programs: Programs,
+  demands = {},
 ) {
   const cluster = new InlineCluster(header, { programs, observe: true });
   const start = cluster.scheduler.log.mark();
   cluster.runUntil(until ?? 1);
-  const report = new RunReport(header, { title: '', json: true, only: [], expected, write: () => {} });
+  const report = new RunReport(header, { title: '', json: true, only: [], expected, demands, write: () => {} });
   report.events(cluster.scheduler.log.since(start)!);
   const ending = endingOf(report, driveResultOf(cluster), {});
   const conclusion = report.end(ending);

@@ -179,7 +179,7 @@ describe('a duel', SLOW, () => {
       1,
     );
     const edits: Edit[] = [['propose(value) {', chatter], BUSY[1]!, ...UNLABELLED];
-    expect(playProgram(start, decreePrograms(edits).fresh).exitCode).toBe(0);
+    expect(playProgram(start, decreePrograms(edits).fresh, { requireLabels: false }).exitCode).toBe(0);
   });
 
   it.each(labelling)('that floods the network fails a scenario, %s labels', (_, edits) => {
