@@ -60,8 +60,13 @@ test('a challenge is solved in a page, outlasts a reload, and its download is gr
 test('a page has room for the largest file that fitted in 1.2.0 @page', ({ folder }) => {
   // Hashes do not shrink when packed. These fill the 433 kB that 1.2.0 left.
   const hashes = Array.from({ length: 4800 }, (_, at) => createHash('sha512').update(`${at}`).digest('base64'));
+  // A page drops comments, so the hashes are the texts of notes.
+  const notes = Array.from(
+    { length: 240 },
+    (_, at) => `  - { at: ${at} s, text: "${hashes.slice(20 * at, 20 * at + 20).join('')}" }\n`,
+  );
   const file = join(folder, 'large.yaml');
-  writeFileSync(file, `synod: 1\ntitle: Large\nprotocol: paxos\n${hashes.map((hash) => `# ${hash}\n`).join('')}`);
+  writeFileSync(file, `synod: 1\ntitle: Large\nprotocol: paxos\nnotes:\n${notes.join('')}`);
   exportPage(folder, 'large.html', file);
   expect(/id="file">([^<]*)/.exec(readFileSync(join(folder, 'large.html'), 'utf8'))![1]!.length).toBeGreaterThan(
     433_619,
