@@ -13,9 +13,12 @@ const MARKED = servers((node) => `q${node}`);
 const SHIFTED = servers((node) => `n${node - 1}`);
 
 const ID = /(?<![\w-]|Add a server, )n\d+\b/;
-/** A figure with a unit is no rank, and neither is a mean count of messages, as in `(3 accept, 1.6 accepted)`. */
+/**
+ * A figure with a unit is no rank. Neither is a paper's section, nor a mean count of messages, as in
+ * `(3 accept, 1.6 accepted)`.
+ */
 const RANK =
-  /(?<![\w.:×–-])[1-9]\d*\.[1-9](?![\w.#–]| ?(?:[mµ]?s\b|%|×|a second|per\b|\/))(?! messages| round trips| [a-z-]+[,)])/;
+  /(?<![\w.:×–-]|[sS]ection )[1-9]\d*\.[1-9](?![\w.#–]| ?(?:[mµ]?s\b|%|×|a second|per\b|\/))(?! messages| round trips| [a-z-]+[,)])/;
 
 /**
  * @param header has the values `u2` and `9.0` where they may as well be `n2` and `1.2`
