@@ -344,6 +344,8 @@ export interface Reaction {
   readonly standing: Standing;
   /** What the node had promised in the input's slot. A silent refusal does not say. */
   readonly promised?: Rank | null | undefined;
+  /** Whether the node crashed at a save, so that it could not send the rest. */
+  readonly isCutShort?: boolean;
 }
 
 /** Something that happened in a run that was not played By hand. A copy of a message is the same object. */

@@ -268,11 +268,17 @@ function withEvent(world: World, open: OpenStep, event: RunEvent): OpenStep {
         return isAsked ? withReply(() => `${nameOf(event.node)} answers: ${plainText(event.reply.text)}.`) : open;
       }
       return event.reply.outcome === 'refused' ? withFact(() => `Refused: ${plainText(event.reply.text)}.`) : open;
-    case 'crash':
-      if (event.point === 'before-save') return withReply(() => `${nameOf(event.node)} crashes before it saves.`);
+    case 'crash': {
+      if (event.point === 'before-save' || event.point === 'after-save') {
+        const at = reactionOf(event.node);
+        if (at >= 0) open.reactions[at] = { ...open.reactions[at]!, isCutShort: true };
+        const when = event.point === 'before-save' ? 'before it saves' : 'after it saves';
+        return withReply(() => `${nameOf(event.node)} crashes ${when}.`);
+      }
       return event.error === ''
         ? open
         : withFact(() => `${nameOf(event.node)} crashes: ${errorText(event).split('\n')[0]}.`);
+    }
     case 'standing': {
       const own = (event.value as unknown as Departure[]).map((departure) => ({ node: event.node, departure }));
       return { ...open, departures: [...open.departures, ...own] };

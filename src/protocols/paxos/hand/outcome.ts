@@ -148,7 +148,7 @@ function inventedText(view: View, step: TraceStep, [first, second]: readonly Rea
  */
 function answerOf(
   view: View,
-  { sent, promised: before }: Reaction,
+  { sent, promised: before, isCutShort }: Reaction,
   message: Prepare | Accept,
   isHeard: boolean,
   isNamed: boolean,
@@ -163,6 +163,7 @@ function answerOf(
     const report = isBallot(acceptedBallot) ? `, reporting ${voteText(acceptedValue, acceptedBallot)}` : '';
     return ['promise', ` ${formatBallot(ballot)}${report}`];
   }
+  if (isCutShort) return null;
   const promised = ofType(sent, 'nack', instance)[0]?.message.promised ?? before;
   const request = isNamed ? ` ${requestText(message)}` : '';
   if (promised == null) return ['ignore', request || ' it'];

@@ -153,3 +153,20 @@ describe('a stated outcome', () => {
       expect(() => played.type(line)).toThrow('cannot be checked');
   });
 });
+
+describe('an acceptor that crashes at its save is not said to ignore the request', () => {
+  const LACKS = 'n1 accepts red in 1.1. Ballot 1.1 has 1 of the 2 votes that it needs.';
+
+  it('before the save', () => {
+    const played = Played.byHand();
+    played.type('n1 prepares 1 for red with n1, n2', 'n2 will crash before its next save');
+    expect(played.type('n1 sends accept to n1, n2')).toBe(`${LACKS} n2 crashes before it saves.`);
+  });
+
+  it('after the save', () => {
+    const played = Played.byHand();
+    played.type('n1 prepares 1 for red with n1');
+    played.command({ type: 'crash', node: 2, point: 'after-save' });
+    expect(played.type('deliver prepare from n1 to n2')).toBe('n2 crashes after it saves.');
+  });
+});
