@@ -23,11 +23,12 @@ interface JudgedAnswer extends PlayedAnswer {
 export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string): Generator<void, Grade> {
   const answer = readAnswer(setup, text, name);
   const played = yield* judgedAsMeant(setup, answer);
-  const { judge, obstacle, isByHand } = played;
+  const { judge, obstacle, stuckLine, isByHand } = played;
   const { outcome, reason } = judge.isDecided || obstacle === null ? judge.verdict : obstacle;
   const notes = [
     (yield* whyStuck(played)) ?? reason,
     outcome === 'solved' && obstacle !== null && `after the goal, ${obstacle.reason}`,
+    outcome === 'solved' && obstacle === null && stuckLine !== null && `after the goal, ${stuckLine}, is impossible`,
     outcome === 'unfinished' && isByHand && judge.lacksOnlyTime && HOW_TO_RUN,
     (outcome === 'unfinished' || outcome === 'failed') && (yield* shortDelivery(setup, answer, played)),
     (outcome === 'unfinished' || outcome === 'failed') && otherCase(answer, setup),

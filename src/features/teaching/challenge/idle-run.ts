@@ -33,11 +33,13 @@ export function playIdle(header: ChallengeHeader): IdleRun {
   const goal = new GoalTracker(header);
   const learned = new Set<string>();
   let hasLoad = false;
+  let stuckAt: number | undefined;
   let mark: LogMark = { chunk: 0, offset: 0, seq: 0, at: 0 };
   const observe = (): void => {
     for (const event of log.seq === mark.seq ? [] : readEvents(log.since(mark)!)) {
       goal.take(event);
       if (event.type === 'chosen' || event.type === 'decided') learned.add(event.value);
+      if (event.type === 'handStuck') stuckAt ??= event.seq;
       hasLoad ||= event.type === 'invoke' && !isUserSession(event.session);
     }
     mark = log.mark();
@@ -54,6 +56,9 @@ export function playIdle(header: ChallengeHeader): IdleRun {
   }
   goal.checkReplies();
   const skipped = journal.filter((entry) => entry.refused && refused.some(({ command }) => command === entry.command));
+  const impossible =
+    journal.find((entry) => entry.refused && !skipped.includes(entry)) ??
+    journal.findLast(({ seq }) => stuckAt !== undefined && seq <= stuckAt);
   return {
     atStart,
     atEnd: goal.states(),
@@ -61,7 +66,7 @@ export function playIdle(header: ChallengeHeader): IdleRun {
     gaveUpAt: goal.isDecided ? null : Math.round(cluster.now / 1e6) * 1e6,
     learned: [...learned],
     hasLoad,
-    impossibleStep: journal.find((entry) => entry.refused && !skipped.includes(entry))?.scripted ?? null,
+    impossibleStep: impossible?.scripted ?? null,
     refused: new Map(skipped.map(({ scripted }, index) => [scripted!, refused[index]!.error])),
   };
 }

@@ -71,6 +71,12 @@ export function challengeWarnings(
   );
 }
 
+/** Whether the challenge's own trace stops at an impossible step, so that players do not begin where it was meant to end. */
+export function stopsInOwnTrace({ trace, commands }: Scenario, header: ChallengeHeader): boolean {
+  const step = trace === undefined ? null : playIdle(header).impossibleStep;
+  return step !== null && step < header.script!.length - commands.length;
+}
+
 /** Whether a scenario adds moves to a challenge of the library. */
 export function addsMoves(scenario: Scenario): boolean {
   if (scenario.challenge === undefined) return false;

@@ -3,7 +3,7 @@ import { rejected } from '#features/teaching/challenge/grade.ts';
 import { gradeFile, type TitledSetup } from '#features/teaching/challenge/grade-file.ts';
 import { allowsByHand } from '#cluster/execute/challenge-rules.ts';
 import { identify, readChallenge } from '#features/teaching/challenge/library.ts';
-import { challengeWarnings } from '#features/teaching/challenge/slips.ts';
+import { challengeWarnings, stopsInOwnTrace } from '#features/teaching/challenge/slips.ts';
 import { unjudged, type Grade } from '#features/teaching/challenge/verdict.ts';
 import { parseScenario } from '#scenario/parse.ts';
 import { isRunFile } from '#cluster/run-file/run-file.ts';
@@ -112,6 +112,11 @@ export async function grade(options: GradeOptions): Promise<number> {
   else if (!hasSubmission) gaps.unshift({ text: `${noneFound}${kept}` });
   else if (rows.every(({ outcome }) => outcome === 'damaged'))
     gaps.push({ text: 'every submission is damaged, so nothing was judged', requirement: 'requireComplete' });
+  else if (stopsInOwnTrace(scenario, header))
+    gaps.push({
+      text: 'the challenge’s own trace stops at an impossible step, so no answer could be judged',
+      requirement: 'requireComplete',
+    });
   const remarks = [...warnings, ...absent, ...unopened, ...doubts];
   return conclude({ gaps, warnings: remarks, interrupted: signal.aborted }, options, rows);
 }

@@ -199,7 +199,10 @@ describe('with a trace of its own', () => {
       'C replicates to all',
     ];
     expect(gradeLines(setup, [copied, ...rest]).outcome).toBe('solved');
-    expect(gradeLines(setup, [copied, ...rest, 'A is elected by B']).outcome).toBe('solved');
+    expect(gradeLines(setup, [copied, ...rest, 'A is elected by B'])).toMatchObject({
+      outcome: 'solved',
+      reason: expect.stringContaining('after the goal, line 4, “A is elected by B”, is impossible'),
+    });
     for (const lines of [
       [copied, lost],
       [copied, lost, ...rest],

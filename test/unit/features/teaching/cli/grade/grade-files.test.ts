@@ -235,3 +235,15 @@ test('a broken link gets a row, and a link to an enclosing folder is not followe
   symlinkSync(join(folder, 'gone'), join(folder, 'link'), 'junction');
   expect(await rowsOf({ a: STEP })).toEqual({ a: 'solved', link: saying('no such file') });
 });
+
+test.each([
+  ['n1 is elected by n2', 'n2 crashes', 0],
+  ['n1 restarts', 'n2 crashes', 7],
+  ['n1 is elected by n2, n1 replicates to n2, n3 is elected by n2', 'n2 crashes', 7],
+])('after the teacher’s trace “%s”, grading “%s” exits with %i', async (trace, answer, code) => {
+  handIn({ 'a.txt': answer });
+  const challenge = CHALLENGE.replace('paxos', 'raft').replace('[]', `[${trace}]`);
+  writeFileSync(join(folder, 'lab.yaml'), challenge);
+  const result = await grade(join(folder, 'a.txt'));
+  expect([result.code, result.errors.includes('own trace stops')]).toEqual([code, code === 7]);
+});
