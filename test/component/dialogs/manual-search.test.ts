@@ -10,6 +10,7 @@ afterEach(clear);
 it.each([
   ['exit codes', 'commands.md#exit-codes'],
   ['LOST disk', 'logs.md#a-lost-disk'],
+  ['hand out a challenge to a class', 'homework.md#write-the-challenge'],
   ['troublesh', 'install.md#troubleshooting'],
   ['SYNOD_CACHE_DIR', 'install.md#environment-variables'],
   ['--no-snapshots', 'go-lab.md#what-synod-does-with-your-code'],
