@@ -1,4 +1,5 @@
 /** Invariants about disks: a server keeps the state it has acknowledged, and logs never contradict each other. */
+import { ENGINE_SHARED_IDS } from '#protocols/kit/engine.ts';
 import type { Violation } from '#protocols/kit/proofs/checker.ts';
 import { nameOf, type NodeId, type Saved } from '#protocols/kit/protocol.ts';
 import { allOf, both, checksOn, NO_EVENT, violationOf } from '#protocols/kit/proofs/violation.ts';
@@ -217,13 +218,14 @@ function checkMatching(
   const prevTerm = index === 1 ? 0 : (getPaged(log, index - 1)?.term ?? null);
   const known = getPaged(facts.entries, index) ?? [];
   const same = known.find(({ term }) => term === entry.term);
-  if (same === undefined || (same.prevTerm === null && prevTerm !== null)) {
-    const first =
-      same === undefined
-        ? { term: entry.term, text: entry.text, seq: entry.seq, node, command, prevTerm }
-        : { ...same, prevTerm };
-    setPaged(facts.entries, index, [...known.filter((one) => one !== same), first]);
-  }
+  // A rival with the same term may be the one that is committed, and then its command must be known.
+  const isRival =
+    facts.engine >= ENGINE_SHARED_IDS && !known.some(({ term, text }) => term === entry.term && text === entry.text);
+  if (same === undefined || isRival) {
+    const { term, text, seq } = entry;
+    setPaged(facts.entries, index, [...known, { term, text, seq, node, command, prevTerm }]);
+  } else if (same.prevTerm === null && prevTerm !== null)
+    setPaged(facts.entries, index, [...known.filter((one) => one !== same), { ...same, prevTerm }]);
   if (same === undefined) return null;
   const follows = prevTerm === null || same.prevTerm === null || same.prevTerm === prevTerm;
   if (same.text === entry.text && follows) return null;
