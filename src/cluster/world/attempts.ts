@@ -303,10 +303,11 @@ function voteOn(world: World, disk: NodeDisk, slot: number): Rank | null {
 }
 
 /** An acceptor that crashes before its promise or vote is saved has lost the request. */
-function crashed(world: World, log: AttemptLog, { node, error }: EventOfType<'crash'>): void {
+function crashed(world: World, log: AttemptLog, { node, error, point }: EventOfType<'crash'>): void {
   const request = log.handling.get(node);
   log.handling.delete(node);
-  if (request === undefined || (error === '' && !world.saves.waiting.has(node))) return;
+  const isCutShort = error !== '' || point === 'before-save' || world.saves.waiting.has(node);
+  if (request === undefined || !isCutShort) return;
   changeExchange(log, request.place, ({ outcome, rival }) =>
     outcome === 'arrived' && rival === null ? { outcome: null, loss: 'dead' } : {},
   );

@@ -170,3 +170,20 @@ it('a talk does not tell of late refusals of a campaign that is won', () => {
   const played = Played.byHand({ protocol: 'raft', nodes: 5 });
   expect(played.type('n1 is elected by n2, n3', 'n1 replicates to all', 'all talk')).not.toContain('refuse');
 });
+
+it.each(['raft', 'multipaxos', 'zab'])('in %s, a voter that crashes at its save has not refused', (protocol) => {
+  const played = Played.byHand({ protocol });
+  const outcome = played.type('n1 will crash before its next save', 'n3 asks n1 for votes');
+  expect(outcome).not.toMatch(/refuses|is down/);
+  expect(outcome.includes('n1 crashes before it saves.')).toBe(!played.world.nodes.get(1).up);
+});
+
+it('of two entries that wrongly share a term, the one that is committed takes effect', () => {
+  const config = { preVote: false, checkQuorum: false };
+  const played = Played.byHand({ protocol: 'raft', mutant: 'leader-adopts-later-term', clients: 3, config });
+  played.type('n1 is elected by n2, n3', 'all talk', 'n2 is elected by n3', 'n1 is asked to put x = 1');
+  played.type('n1 replicates to n3', 'n1 is asked to put y = 1', 'n2 is asked to put x = 2');
+  const outcome = played.type('n2 replicates to n3');
+  expect(outcome).toContain('put x = 2: done');
+  expect(outcome).not.toContain('had not taken effect');
+});

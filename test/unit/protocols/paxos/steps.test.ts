@@ -161,6 +161,7 @@ describe('an acceptor that crashes at its save is not said to ignore the request
     const played = Played.byHand();
     played.type('n1 prepares 1 for red with n1, n2', 'n2 will crash before its next save');
     expect(played.type('n1 sends accept to n1, n2')).toBe(`${LACKS} n2 crashes before it saves.`);
+    expect(attemptsIn(played.world, 1)[0].cells[1][2]).toEqual({ state: 'lost', cause: 'dead' });
   });
 
   it('after the save', () => {

@@ -24,7 +24,9 @@ export function lastVotes(context: OutcomeContext): VoteCast[] {
     [view, context.before].some(
       (one) => serverIn(one, candidate)?.role === (isPreVote ? 'pre-candidate' : 'candidate'),
     );
-  const votes = context.log.votesCast(context).filter(matters);
+  // A voter that crashed at its save has neither voted nor refused.
+  const reactions = context.reactions.filter(({ isCutShort, sent }) => !isCutShort || sent.length > 0);
+  const votes = context.log.votesCast({ ...context, reactions }).filter(matters);
   return [...new Map(votes.map((vote) => [`${vote.candidate} ${vote.voter}`, vote])).values()];
 }
 

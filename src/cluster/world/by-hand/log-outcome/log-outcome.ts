@@ -115,6 +115,8 @@ function peerPredicates(context: OutcomeContext): Predicate[] {
   const near = peers.filter((peer) => isInReach(view, step.node, peer));
   const far = peers.flatMap((peer): Predicate[] => {
     if (near.includes(peer)) return view.isOpen(peer, step.node) ? [] : [[peer, 'cannot answer', 'cannot answer']];
+    // It was reached, and the step's results tell of its crash.
+    if (reactions.some(({ node, isCutShort }) => node === peer && isCutShort)) return [];
     const state = view.isUp(peer) ? (view.isFrozen(peer) ? 'frozen' : `cut off from ${view.name(step.node)}`) : 'down';
     return [[peer, `is ${state}`, `are ${state}`]];
   });
