@@ -1,5 +1,6 @@
 /** The plain remedies for what stands in the way. Only runs whose futures cannot be played offer them. */
 import { isClient, type NodeId } from '#protocols/kit/protocol.ts';
+import { connected } from '../../network/topology.ts';
 import { canReachEachOther, linkStop } from '../../world/open-links.ts';
 import type { World } from '../../world/world.ts';
 import type { Cause } from './cause.ts';
@@ -27,6 +28,7 @@ export function remediesOf(cause: Cause, world: World): Remedy[] {
       const missing = (needed ?? members.length) - nodes.length;
       const healed = able(cutOff).filter((node) => !down.includes(node) && !frozen.includes(node));
       const near = able(down).filter((node) => !cutOff.includes(node));
+      if (healed.filter((node) => onlyFlaps(world, cause.from, node)).length >= Math.max(missing, 1)) return [];
       if (healed.length >= missing) return reconnect;
       if (near.length >= missing) return each('restart', near.slice(0, missing));
       const far = able(down).slice(0, missing - healed.length);
@@ -44,6 +46,12 @@ export function remediesOf(cause: Cause, world: World): Remedy[] {
     default:
       return [];
   }
+}
+
+/** Whether two nodes will reach each other again by themselves. */
+function onlyFlaps(world: World, a: NodeId, b: NodeId): boolean {
+  const stops = [linkStop(world, a, b), linkStop(world, b, a)];
+  return connected(world.groups, a, b) && stops.every((stop) => stop === null || stop === 'outage');
 }
 
 /** A client's retry goes to another server, which may reach the leader for it. */
