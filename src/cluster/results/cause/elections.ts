@@ -120,7 +120,8 @@ export class Elections {
     const all = Object.values<Vacancy['endings'][string]>(endings).sort((a, b) => b.count - a.count);
     for (const { count, last } of all) ended[COLUMNS[last.kind]] += count;
     const { node: latest = 0, until } = reach.world.terms.at(-1) ?? {};
-    const deposal = this.#deposals.get(latest);
+    // The island would lack a leader that is elsewhere now, whatever had deposed it.
+    const deposal = island.includes(latest) ? this.#deposals.get(latest) : undefined;
     const able = ableOn(reach, island);
     const ends = [
       ...all.map(({ last }) => last),

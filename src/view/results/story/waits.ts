@@ -60,10 +60,7 @@ function stallFacts(row: IslandRow, telling: Telling): Fact[] {
   // The shares explain only the part of a wait that lies in this period.
   const isPart = isWhole && to - from < WHOLE_FROM * (to - request.at);
   const part = isPart ? `in the last ${latencyText(to - from)}, ` : '';
-  const reasons = [
-    ...sharesWordings(told, waited, telling, lasts),
-    ...(isPart ? [causeClause(told, protocol, false)] : []),
-  ];
+  const reasons = [...sharesWordings(told, waited, telling, lasts), causeClause(told, protocol, lasts)];
   const wordings = reasons.map((why) => `${capital(text)}: ${part}${why}.`);
   return [
     {
