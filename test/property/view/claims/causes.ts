@@ -11,7 +11,11 @@ export function isTrueCause(
   scene: AuditScene,
 ): boolean {
   const { ledger, face, header, world } = scene;
-  const responsive = nodesOf(ledger.responsiveServers());
+  // A server that has yet to start for the first time counts as running.
+  const unstarted = header.nodes.filter(
+    (node) => !ledger.events.some((one) => one.node === node && (one.type === 'start' || one.type === 'crash')),
+  );
+  const responsive = [...new Set([...nodesOf(ledger.responsiveServers()), ...unstarted])];
   const sends = (a: number, b: number): boolean =>
     a === b || (scene.shareIsland(a, b) && !ledger.isCut(a, b) && !(world.transport === 'tcp' && ledger.isCut(b, a)));
   const flaps = (a: number, b: number): boolean =>

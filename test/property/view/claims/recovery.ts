@@ -10,6 +10,15 @@ import { checkStatement, chosenIn } from './truth.ts';
 const serversIn = (text: string): number[] =>
   [...text.replaceAll(/“.*?”/g, '').matchAll(/\bn(\d+)\b/g)].map(([, id]) => Number(id));
 
+/** The clauses that may name a server wherever it stands. */
+const ELSEWHERE = [
+  // Who is missing from a quorum, and whom a client did not reach.
+  /\bn\d+(?:(?:, | and )n\d+)* (?:is|was|are|were) (?:down|frozen|cut off)\b/g,
+  /\bn\d+(?: in vain|, which was down)\b/g,
+  // How far a request had come, at a crash that may have preceded the partition.
+  /(?<=had no answer when n\d+ crashed): .*/g,
+];
+
 /** Checks that a duel, and each sentence about the current period, names the servers of one island only. */
 export function checkOneIsland(scene: AuditScene, period: Period): void {
   const { groups } = scene.cluster.scheduler.router;
@@ -17,8 +26,7 @@ export function checkOneIsland(scene: AuditScene, period: Period): void {
     .truths.filter(({ claims }) => claims.some((claim) => claim.kind === 'duel'))
     .map(({ text }) => text);
   for (const text of [...wholeStory(period, scene.protocol, true), ...duels]) {
-    // An island that lacks a quorum may say who is down, wherever that server stands.
-    const named = serversIn(text.replaceAll(/\bn\d+ (?:is|was) down\b/g, ''));
+    const named = serversIn(ELSEWHERE.reduce((rest, clause) => rest.replaceAll(clause, ''), text));
     const touched = groups.filter((group) => named.some((node) => group.includes(node)));
     scene.recordClaim('story: one island', touched.length <= 1, { text, groups });
   }

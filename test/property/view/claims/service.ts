@@ -73,10 +73,12 @@ export class ServiceAudit {
       // Quorums that miss each other can choose two values in one slot, and both count.
       const count = (some: readonly { slot: number; value: string }[]): number =>
         new Set(some.map(({ slot, value }) => `${slot} ${value}`)).size;
+      // What the given disks had chosen is no decision of the run.
+      const given = ledger.decided.filter(({ seq }) => ledger.events[seq]!.type === 'given').map(({ entry }) => entry);
       const counts =
         protocol.votes === undefined
           ? ['commit ', 'abort '].map((word) => count(learned.filter(({ value }) => value.startsWith(word))))
-          : [count(ledger.decided.map(({ entry }) => entry)), 0];
+          : [count(ledger.decided.map(({ entry }) => entry)) - count(given), 0];
       if (scene.isSound) scene.equal('service: decisions', [decisions, aborts], counts, null);
       return;
     }
