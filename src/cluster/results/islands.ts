@@ -24,7 +24,7 @@ export function layoutsIn(reach: Reach): Layout[] {
 
 /**
  * Servers share an island while packets pass between them in either direction, if only by way of other servers. A
- * client belongs to the first island that it reaches, and those with a quorum come first.
+ * client that reaches several belongs to one with a quorum, or else to the majority, as on the stage, or else to the first.
  * @param stops what counts as a cut
  */
 export function islandsIn(reach: Reach, stops: readonly LinkStop[] = ['cut', 'loss', 'outage']): Island[] {
@@ -44,9 +44,10 @@ export function islandsIn(reach: Reach, stops: readonly LinkStop[] = ['cut', 'lo
   }
   islands.sort((a, b) => Number(b.quorum) - Number(a.quorum));
   for (const client of [...world.nodes.keys()].filter(isClient).sort((a, b) => a - b)) {
-    const island = islands.find(({ nodes, clients }) =>
+    const reached = islands.filter(({ nodes, clients }) =>
       (nodes.length > 0 ? nodes : clients).some((one) => touch(client, one)),
     );
+    const island = reached.find(({ quorum, nodes }) => quorum || 2 * nodes.length > servers.length) ?? reached[0];
     if (island === undefined) islands.push({ nodes: [], down: [], clients: [client], quorum: false });
     else island.clients.push(client);
   }
