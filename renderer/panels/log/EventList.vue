@@ -74,6 +74,8 @@ const { rows: markedRows, label: copyLabel } = marked;
 
 const visible = computed(() => {
   void version.value;
+  // A new run empties `run.rows` in place. Its protocol must not be asked to decode the old run's rows.
+  void run.protocol;
   const moment = run.past?.seq ?? Infinity;
   const rows: { at: number; position: number; row: LogRow; skipped: number; place: RowPlace }[] = [];
   for (const { index: at } of items.value) {

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { watch } from 'vue';
 import LogPanel from '#renderer/panels/log/LogPanel.vue';
 import { eventually } from '#test/support/eventually.ts';
 import { clear, one, pick, play, scene, settled, show } from '../../support/mounting.ts';
@@ -42,6 +43,20 @@ describe('the Events panel', () => {
     });
     expect(on.run.rows.length).toBeGreaterThan(500);
     expect(texts().length).toBeLessThan(40);
+  });
+
+  it('the rows of a run are gone at once when a run of another protocol begins', async () => {
+    const on = await scene({ us: 20 * SECOND });
+    await showEvents();
+    await eventually(() => expect(texts().join()).toContain('accept'));
+    const seen = Promise.withResolvers<string[]>();
+    watch(
+      () => on.run.protocol,
+      () => seen.resolve(texts()),
+      { flush: 'post', once: true },
+    );
+    await on.bridge.request('session:new', { protocol: 'multipaxos', nodes: 3, seed: 1, paused: true });
+    expect(await seen.promise).toEqual([]);
   });
 
   it('the Events panel filters by kind of event', async () => {
