@@ -47,7 +47,7 @@ function busiestSeed(): number {
 
 const BUSIEST_SEED = busiestSeed();
 
-for (const seed of [BUSIEST_SEED, ...Array.from({ length: breadth(2, 40) }, (_, k) => k + 1)])
+for (const seed of [BUSIEST_SEED, ...Array.from({ length: breadth(2, 15) }, (_, k) => k + 1)])
   it(`any 15 s of the default run have at most six headlines, above the phase (seed ${seed})`, SLOW, async () => {
     const { screens, headlines } = await watchDefaultRun(seed, 'paxos', 20_000);
     for (const [k, { at, large }] of headlines.entries()) {

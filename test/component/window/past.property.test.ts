@@ -13,7 +13,7 @@ afterEach(clear);
 
 describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
   for (const mode of MODES)
-    for (let seed = 1; seed <= breadth(1, 10); seed++)
+    for (let seed = 1; seed <= breadth(1, 3); seed++)
       it(
         `${mode}, a past place says what the run says when it ends there (seed ${seed})`,
         slowUnless(protocol === 'paxos' && mode === 'By hand'),

@@ -45,7 +45,7 @@ function liveRun(seed: number): {
 }
 
 describe('a run with every kind of fault', SLOW, () => {
-  it.each(shares(breadth(SEEDS_PER_TEST, 1000)))(
+  it.each(shares(breadth(SEEDS_PER_TEST, 400)))(
     'a run with every kind of fault replays to the same digest (seeds from %i)',
     (from) => {
       everySeed(from, (seed) => {

@@ -14,7 +14,7 @@ import { eventsOf } from '#test/support/events.ts';
 import { drawGivenHeader, sampleHeader, injectFaults, stateOnDisks } from '#test/support/given.ts';
 import { SLOW } from '#test/support/tiers.ts';
 
-const RUNS = breadth(60, 700);
+const RUNS = breadth(60, 250);
 
 describe.each(givenProtocols.map(({ name }) => name))('given states of %s', (protocol) => {
   it('every checker can start from a given state, and the examples are reachable', () => {

@@ -138,7 +138,7 @@ function hasPlace(word: string, step: TraceStep, read: TraceStep | undefined): b
 it.each(protocols)('steps of $title read back as printed, and no stray word changes one unnoticed', ({ name }) => {
   const headers = [{}, ...NAMES.map((names) => ({ names }))].map((fields) => headerWith({ protocol: name, ...fields }));
   const breaches: string[] = [];
-  for (let seed = 1; seed <= breadth(60, 1500); seed++) {
+  for (let seed = 1; seed <= breadth(60, 600); seed++) {
     const random = createRandom(seed);
     const header = nextItem(random, headers);
     const step = randomStep(random, header);

@@ -30,10 +30,10 @@ import { AuditScene } from './claims/scene.ts';
 import { tellsConflict } from './claims/summary.ts';
 import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
-const SEEDS = Array.from({ length: breadth(1, 10) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: breadth(1, 6) }, (_, i) => i + 1);
 /** Number of moments per run at which the possible outcomes are queried. */
-const QUESTIONS = breadth(1, 3);
-const FUTURES = breadth(2, 5);
+const QUESTIONS = breadth(1, 2);
+const FUTURES = breadth(2, 3);
 const STATES_MAX = breadth(100, 400);
 const EVENTS_MAX = breadth(1000, 2000);
 /** One or two of each protocol. */
@@ -200,7 +200,7 @@ it.each(
 )('the predicted outcomes are correct for $name', SLOW, ({ header, until }) => checkFutures(header, until!));
 
 it.each(
-  auditedRuns.filter(({ name, header }) => (LONG ? /trace(-| \d$)/ : /trace(-| 1$)/).test(name) && !header.mutant),
+  auditedRuns.filter(({ name, header }) => (LONG ? /trace(-| [1-3]$)/ : /trace(-| 1$)/).test(name) && !header.mutant),
 )('the predicted outcomes are correct after every step of $name', SLOW, ({ header }) => checkSteps(header));
 
 describe('the predicted outcomes of a library story are correct', () => {

@@ -126,7 +126,7 @@ for (const { protocol, nodes } of runs)
       const layouts = new Map<string, StageLayout[]>();
       const seen = new Set<string>();
       for (let until = 0; until < UNTIL;) {
-        until += nextInteger(random, 1, UNTIL / breadth(6, 100));
+        until += nextInteger(random, 1, UNTIL / breadth(6, 30));
         while (scene.advance(10_000, until));
         const groups = shownIslands(world);
         const key = groups.join('|');

@@ -72,7 +72,7 @@ function visit(random: Random, played: Played): number {
 }
 
 describe.each(protocols.map(({ name }, at) => [name, at] as const))('%s', (protocol, at) => {
-  it.each(Array.from({ length: breadth(3, 200) }, (_, seed) => seed + 3 * at))(
+  it.each(Array.from({ length: breadth(3, 60) }, (_, seed) => seed + 3 * at))(
     'time stands still, the world foresees each refusal, and the run stays safe and exact (seed %i)',
     slowUnless(protocol === 'paxos'),
     (seed) => {

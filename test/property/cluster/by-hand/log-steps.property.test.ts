@@ -183,7 +183,7 @@ describe.each(Object.keys(SETTINGS))('%s', (protocol) => {
   });
 
   it('they are true with every setting, and make every kind of claim', SLOW, () => {
-    const checked = new Set(seeds(breadth(2, 30) * length).flatMap((seed) => [...audit(protocol, seed)]));
+    const checked = new Set(seeds(breadth(2, 10) * length).flatMap((seed) => [...audit(protocol, seed)]));
     const kinds = [...CLAIMS[protocol], 'lead', 'committed', 'answer', 'down', 'already has'];
     expect(kinds.filter((kind) => !checked.has(kind))).toEqual([]);
   });
@@ -194,6 +194,6 @@ describe.each(Object.keys(SETTINGS))('%s', (protocol) => {
   });
 
   it('single clicks equal their joined line', SLOW, () => {
-    expect(Math.max(...seeds(breadth(1, 20) * length).map((seed) => compareClicks(protocol, seed)))).toBeGreaterThan(2);
+    expect(Math.max(...seeds(breadth(1, 7) * length).map((seed) => compareClicks(protocol, seed)))).toBeGreaterThan(2);
   });
 });

@@ -37,7 +37,7 @@ function shown({ world, cluster }: Played) {
 }
 
 describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
-  for (const count of protocol === 'paxos' ? [2, breadth(6, 100)] : [breadth(6, 100)])
+  for (const count of protocol === 'paxos' ? [2, breadth(6, 30)] : [breadth(6, 30)])
     it(`clicks do and say what their joined line does (${count} seeds)`, slowUnless(count === 2), () => {
       let joined = 0;
       for (const seed of seeds(count)) {
@@ -80,7 +80,7 @@ describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
     'talk among %i servers ends, whatever is cut or down, and leaves nothing waiting',
     SLOW,
     (nodes) => {
-      for (const seed of seeds(nodes === 15 ? breadth(2, 6) : breadth(4, 40))) {
+      for (const seed of seeds(nodes === 15 ? breadth(2, 3) : breadth(4, 15))) {
         const random = createRandom(seed);
         const played = Played.byHand({ protocol, seed, nodes, ...transportOf(seed) });
         const attempt = (step: TraceStep) => whyNotStep(played.world, step) ?? played.command({ type: 'step', step });

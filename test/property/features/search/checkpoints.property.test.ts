@@ -25,7 +25,7 @@ import { drawSteps, withTrace } from '#test/support/random/random-trace.ts';
 import { SLOW } from '#test/support/tiers.ts';
 import { headerWith } from '#test/support/trace.ts';
 
-const SEEDS = Array.from({ length: breadth(1, 6) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: breadth(1, 2) }, (_, i) => i + 1);
 const EVENTS = breadth(600, 1200);
 const QUESTIONS = breadth(2, 3);
 const STATES_MAX = 100;

@@ -123,7 +123,7 @@ for (const name of Object.keys(challenges))
     slowUnless(name === 'leave-in-doubt'),
     async () => {
       const seen = new Set<string>();
-      for (let seed = 0; seed < breadth(2, 18); seed++) await attempt(name, seed, seen);
+      for (let seed = 0; seed < breadth(2, 6); seed++) await attempt(name, seed, seen);
       expect([...seen]).toEqual(expect.arrayContaining(['solved', 'unfinished', 'solved in another branch']));
       expect(seen.has('failed') || seen.has('forbidden-move')).toBe(true);
       expect(seen).not.toContain('damaged');

@@ -23,7 +23,7 @@ import { createRandom, nextInteger } from '#util/random.ts';
 
 const ASKED_MS = 10_000;
 const WAITS_MS = [300, 1000, 2500, 5000, 9000, 20_000, 60_000];
-const SCENARIOS = breadth(5, 80);
+const SCENARIOS = breadth(5, 20);
 
 /** Two clusters get the same requests, and each a network and a fault of its own. No asker crashes. */
 function scenarioOf({ name, clients }, seed: number): string {

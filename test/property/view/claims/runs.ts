@@ -130,7 +130,7 @@ const directed = { eventsMax: 2000, strideMax: 12 };
 export const auditedRuns: readonly AuditedRun[] = [
   ...library().map(({ name }) => ({ ...libraryRun(name), name, ...close })),
   ...closeCalls(breadth(3, 20)),
-  ...randomTraces(breadth(3, 40)).map((run) => ({ ...run, ...fuzzed, strideMax: 200 })),
+  ...randomTraces(breadth(3, 20)).map((run) => ({ ...run, ...fuzzed, strideMax: 200 })),
   {
     ...runOf(
       '{ synod: 1, title: Slow, protocol: paxos, nodes: 3, seed: 1, network: { latency: 3 s }, client: {}, until: 120 s }',

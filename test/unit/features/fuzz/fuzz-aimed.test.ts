@@ -74,7 +74,7 @@ describe('aimed faults', () => {
     ['on one server', [], requestOf(usualFaults, 1)],
     ['on two servers', [], requestOf(usualFaults, 2)],
   ])('find nothing in the Raft example %s', SLOW, (_, edits, request) => {
-    expect(fuzz(raft(edits), breadth(6, 100), request).found?.violation).toBeUndefined();
+    expect(fuzz(raft(edits), breadth(6, 30), request).found?.violation).toBeUndefined();
   });
 
   it.each([

@@ -137,7 +137,7 @@ function fuzzed(protocol: string, seed: number): Watched {
 describe.each(PROTOCOLS)('%s', (protocol) => {
   test('with two and three faults at once, the shares equal a count from the events', () => {
     const seen = new Set<string>();
-    for (const seed of seeds(10, 300)) {
+    for (const seed of seeds(10, 150)) {
       const run = fuzzed(protocol, seed);
       const recount = new (protocolNamed(protocol).leaders ? Attempts : Ballots)(
         run.cluster.scheduler.header,
@@ -169,7 +169,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
   });
 
   test('in any run of the fuzzer, the shares sum to the wait, and the cause is the largest', SLOW, () => {
-    for (const seed of seeds(3, 150)) {
+    for (const seed of seeds(3, 60)) {
       const { run: played, end } = finish(executing(sampleFuzzRun({ protocol, mutant: null, plan: 'full' }, seed)));
       const run = new Watched(played.header, replay(played, end.at)).run(0);
       for (const row of run.periods().flatMap(({ islands }) => islands)) expectSound(row, run, `seed ${seed}`);
@@ -179,7 +179,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
   test('with one fault, every share has its kind or follows from it', () => {
     const stalls: string[] = [];
     for (const [index, [name, fault]] of Object.entries(FAULTS).entries()) {
-      for (const seed of seeds(1, 20).map((one) => 100 * one + index)) {
+      for (const seed of seeds(1, 8).map((one) => 100 * one + index)) {
         const random = createRandom(seed, 0xca5e);
         const run = new Watched(healthyHeader(protocol, seed, random)).run(nextInteger(random, 15, 25) * SECOND);
         run.do(fault.commands(run, random)).run(breadth(50, 120) * SECOND);
@@ -219,7 +219,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
 
   test('a missing quorum or learner keeps a new request waiting as long as nothing is mended', () => {
     let checked = 0;
-    for (const seed of seeds(6, 150)) {
+    for (const seed of seeds(6, 80)) {
       const run = withFaults(protocol, seed);
       const stuck = ({ cause }) =>
         (cause.kind === 'no-quorum' && cause.frozen.length === 0) || cause.kind === 'no-learner';

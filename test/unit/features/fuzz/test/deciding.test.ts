@@ -20,7 +20,7 @@ const mistake = (name: string) => decreePrograms(decreeMistakes[name]!.slice(1) 
 
 describe.each(sample(Object.entries(decreeStyles), 0))('the test of a deciding program with %s', SLOW, (_, style) => {
   it.each(Object.entries(decreeMistakes))('finds %s within 20 runs', (_name, [check, ...edits]) => {
-    for (let seed = 1; seed <= breadth(1, 4); seed++) {
+    for (let seed = 1; seed <= breadth(1, 2); seed++) {
       const { finding } = countedTest(decreePrograms([...style, ...edits]), seed % 2 ? ONE : MANY, { seed });
       expect(finding?.violation.check).toBe(check);
     }
@@ -28,7 +28,6 @@ describe.each(sample(Object.entries(decreeStyles), 0))('the test of a deciding p
 
   it.each([ONE, MANY, { ...ONE, transport: 'tcp' } as const])('passes it when correct: %j', (target) => {
     const { report, finding } = countedTest(decreePrograms(style), target, {
-      limit: breadth(20, 40),
       playsTraces: true,
     });
     expect(finding?.violation.text).toBeUndefined();

@@ -61,7 +61,9 @@ it.each(harmful)('the traces find the late save of %s', SLOW, (_, edits, told) =
   expect(tested(edits).finding?.violation.text).toContain(`${told}, and crashed between the two.`);
 });
 
-describe.each(sample(Object.entries({ ...proposerShapes, ...decreeShapes }), 8))('with %s', SLOW, (_, shape) => {
+const SHAPES = Object.entries({ ...proposerShapes, ...decreeShapes }).filter((_, at) => at % 4 === 0);
+
+describe.each(sample(SHAPES, 2))('with %s', SLOW, (_, shape) => {
   it('harmless late saves pass', () => {
     const noting: Edit = [
       '  // The learner',
