@@ -269,8 +269,7 @@ interface IslandResult {
   readonly longestWait: number | null;
   /**
    * The largest of `waited`, if the wait was a stall or mostly no work; otherwise why the island cannot decide. Its
-   * `kind`, such as
-   * `no-quorum` or `timeout`, decides which figures it has. docs/formats.md#causes lists them.
+   * `kind`, such as `no-quorum` or `timeout`, decides which figures it has. docs/formats.md#causes lists them.
    */
   readonly cause: {
     readonly kind: string;
