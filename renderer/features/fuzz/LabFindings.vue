@@ -76,7 +76,7 @@ const isWindows = navigator.platform.startsWith('Win');
         <button
           type="button"
           class="button ghost"
-          :aria-label="`Save the run: ${name(finding)}`"
+          :aria-label="`Save run: ${name(finding)}`"
           title="A run file, which opens in Synod and can be replayed."
           @click="lab.save(finding)"
         >
@@ -86,7 +86,7 @@ const isWindows = navigator.platform.startsWith('Win');
           v-if="finding.testable"
           type="button"
           class="button ghost"
-          :aria-label="`Save as a test: ${name(finding)}`"
+          :aria-label="`Save as test: ${name(finding)}`"
           title="A scenario with expectations, to run from the command line."
           @click="lab.saveScenario(finding)"
         >

@@ -130,8 +130,8 @@ async function commit(branch: Branch): Promise<void> {
           @click="branches.switchTo(branch)"
           @dblclick="edit(branch)"
         >
-          <span class="name truncate" :title="branch.name"
-            >{{ branch.name }}<span v-if="branch.current" class="now">now</span></span
+          <span class="name" :title="branch.name"
+            ><span class="truncate">{{ branch.name }}</span><span v-if="branch.current" class="now">now</span></span
           >
           <span class="fact truncate small-print" :title="forkPointText(branch)">{{ forkPointText(branch) }}</span>
           <span class="fact truncate small-print" :title="countsText(branch)">{{ countsText(branch) }}</span>
@@ -242,6 +242,9 @@ circle.current {
 }
 
 .name {
+  display: flex;
+  align-items: baseline;
+  min-width: 0;
   font-weight: 500;
 }
 

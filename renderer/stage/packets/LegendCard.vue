@@ -79,8 +79,6 @@ const goTo = (part: string): void => scrollToShow(card.value?.querySelector(`[da
           <button
             type="button"
             class="kind bare-button hover-tint"
-            :aria-label="kind.name"
-            :aria-description="kind.meaning"
             :aria-pressed="!shown.hidden.has(index)"
             @click="shown.toggle(index)"
           >

@@ -150,9 +150,9 @@ describe('the fuzzer', () => {
     expect(text).toContain(`${size.packets} packets`);
     expect(size.packets).toBeLessThan(before!.packets);
     await press('Cancel fuzzing');
-    await press('Save as a test');
+    await press('Save as test');
     expect(on.bridge.saved('found.yaml')).toContain('violated');
-    await press('Save the run');
+    await press('Save run');
     expect(JSON.parse(on.bridge.saved('found.synod'))).toMatchObject({ header: { mutant: 'promise-not-stored' } });
     await press('Open');
     expect(on.run.session!.header.mutant).toBe('promise-not-stored');
