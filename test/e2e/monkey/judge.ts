@@ -55,6 +55,8 @@ export function failures({ requests, toasts, paths, after }: MonkeyStepResult): 
         !/^hint: Could not change (loss|latency|“.*”)\. “.*” is not /.test(toast) &&
         // Every proposer may be down, or busy with an earlier value.
         !/^hint: Could not propose the value\. (\S+ is already proposing |No \w+ is running\.)/.test(toast) &&
+        // The monkey may have selected a node that is down.
+        !/^hint: Could not \w+ the value\. \S+ is down\. Restart it/.test(toast) &&
         // The monkey may crash a node for which the scenario still has a command.
         !/^problem: A command of the scenario .* was skipped: \S+ is down;/.test(toast) &&
         /^problem: |^\w+: Could not /.test(toast) &&

@@ -4,7 +4,7 @@ import type { Person } from '../person.ts';
 export function overlapping({ page }: Person, within = 'body'): Promise<string[]> {
   return page.evaluate((selector) => {
     // Text may scroll below an opaque heading or row of buttons that sticks, so those are measured where they belong.
-    const stuck = [...document.querySelectorAll<HTMLElement>(`${selector} :is(.summary, .buttons)`)].filter(
+    const stuck = [...document.querySelectorAll<HTMLElement>(`${selector} :is(.summary, .buttons, th)`)].filter(
       (element) => {
         const { position, backgroundColor } = getComputedStyle(element);
         return position === 'sticky' && backgroundColor.startsWith('rgb(');
