@@ -99,7 +99,8 @@ const ON_ACCEPT = 'on_accept({ ballot, value }, proposer) {\n    if (';
 // prettier-ignore
 export const shapeMistakes: Record<string, readonly [check: RegExp, ...Edit[]]> = {
   'its own vote is not saved': [/PromiseTruthful/, ...ownAcceptor, ['vote: this.vote });\n    this.send', '...(proposer !== this.id && { vote: this.vote }) });\n    this.send']],
-  'its own acceptor refuses nothing': [/Promise(Kept|Truthful)/, ...ownAcceptor, [ON_ACCEPT, `${ON_ACCEPT}proposer !== this.id && `]],
+  // No message shows its own vote, and none is inferred against its promise. So the first sign can be what it learns.
+  'its own acceptor refuses nothing': [/Promise(Kept|Truthful)|LearnedChosen/, ...ownAcceptor, [ON_ACCEPT, `${ON_ACCEPT}proposer !== this.id && `]],
   'its own report is ignored': [/ProposalSafe/, ...ownAcceptor, ['set(acceptor, vote)', 'set(acceptor, acceptor === this.id ? null : vote)']],
   'it counts its own promise twice': [/ProposalSafe/, ...ownAcceptor, ['set(acceptor, vote);', 'set(acceptor, vote);\nif (acceptor === this.id) this.promises.set("again", vote);']],
   'it counts its own vote twice': [/LearnedChosen|Agreement/, ...ownAcceptor, ['.add(acceptor)', '.add(acceptor).add(acceptor === this.id ? "again" : acceptor)']],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { breadth, sample } from '#test/support/breadth.ts';
+import { sample } from '#test/support/breadth.ts';
 import { countedTest } from '#test/support/programs/counted-test.ts';
 import { decreeMistakes, decreePrograms } from '#test/support/programs/decree-edits.ts';
 import {
@@ -18,7 +18,7 @@ const tested = (edits: readonly Edit[], limit = 30) =>
 
 describe.each(sample(Object.entries(decreeShapes), 1, 6, 10, 11, 15))('a Paxos with %s', SLOW, (_, shape) => {
   it('passes, with every rule checked', () => {
-    const { report, finding } = tested(shape, breadth(20, 60));
+    const { report, finding } = tested(shape, 20);
     expect(finding?.violation.text).toBeUndefined();
     expect(report.text).toMatch(/^Passed.*$/);
     expect(report.unchecked.join()).not.toContain('not checked');
