@@ -53,7 +53,7 @@ const canBeKeptOpen = computed(() => {
             v-if="id !== null"
             type="button"
             class="button ghost"
-            :aria-label="`Play the future: ${text}`"
+            :aria-label="`Play it: ${text}`"
             @click="$emit('play', id)"
           >
             <Play aria-hidden="true" />Play it

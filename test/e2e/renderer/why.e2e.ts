@@ -69,7 +69,7 @@ test('two competing values are both reported as possible, and a run that chooses
   await expect(answer).toContainText(/^Yes/);
   await expect(answer).toContainText(/red chosen.*blue chosen|blue chosen.*red chosen/);
   await expectAccessibleInThemes(person, 'what can still happen');
-  await answer.getByRole('button', { name: /^Play the future: blue chosen/ }).click();
+  await answer.getByRole('button', { name: /^Play it: blue chosen/ }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('A future in which blue is chosen');
   await expect(page.locator('[data-column="1"]')).toHaveAttribute('data-chosen', 'blue');
 });
