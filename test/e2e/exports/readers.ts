@@ -26,10 +26,10 @@ export function synod(...args: string[]) {
   return { status, stdout, stderr };
 }
 
-/** The output of a command that must succeed without a warning. */
+/** The output of a command that must succeed without a warning. Beside CSV, its verdict goes to standard error. */
 export function printed(...args: string[]): string {
   const { status, stdout, stderr } = synod(...args);
-  expect({ status, stderr }, args.join(' ')).toEqual({ status: 0, stderr: '' });
+  expect({ status, stderr: stderr.replace(/^Passed: .*\n$/, '') }, args.join(' ')).toEqual({ status: 0, stderr: '' });
   return stdout;
 }
 

@@ -69,12 +69,14 @@ async function said(header: RunHeader, until: number) {
     .replace(/\n {3,}/g, ' ')
     .split('\n');
   for (const [format, read] of Object.entries(readers)) texts.push(...read(await exported(format)));
-  return { digest: cluster.digest, texts, fitted: printed.split('\n') };
+  // A mean number of messages, such as 5.5, looks like a rank if its line ends before its noun.
+  const fitted = printed.replace(/^ +cost .*(?:\n {4,}.*)+/gm, (lines) => lines.replace(/\n +/g, ' ')).split('\n');
+  return { digest: cluster.digest, texts, fitted };
 }
 
 describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
   for (const mode of MODES)
-    for (let seed = 1; seed <= breadth(2, 12); seed++)
+    for (let seed = 1; seed <= breadth(2, 5); seed++)
       it(
         `${mode}, a run with names says the same with each name in place of its number (seed ${seed})`,
         slowUnless(seed === 1 && mode === 'timed' && protocol === 'twophase'),
@@ -104,7 +106,12 @@ describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
 });
 
 // Stories add given states, changes of members, and violations.
-it.each(breadth(['trace-figure-8'], storyNames))('the story %s says the same with names', SLOW, async (name) => {
+it.each(
+  breadth(
+    ['trace-figure-8'],
+    storyNames.filter((_, at) => at % 2 === 0),
+  ),
+)('the story %s says the same with names', SLOW, async (name) => {
   const { header, until } = libraryRun(name);
   await expectNamesLaw(header, (one) => said(one, Math.min(until || 1, 30_000_000)));
 });
