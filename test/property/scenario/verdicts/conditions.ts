@@ -4,6 +4,7 @@
  */
 import { checkHistory } from '#cluster/checks/linearizability/check.ts';
 import { HistoryRecorder } from '#cluster/checks/linearizability/history.ts';
+import { VIOLATIONS_MAX } from '#cluster/checks/monitor.ts';
 import { createRecheck, violationKey } from '#cluster/checks/recheck.ts';
 import { isDeepStrictEqual as equal } from 'node:util';
 import { isClient, nameOf, type NodeId } from '#protocols/kit/protocol.ts';
@@ -30,7 +31,10 @@ function repeatedViolations({ events, scene: { header, protocol } }: History) {
   const recheck = createRecheck(header, protocol, undefined, true)!;
   const reported = new Set<string>();
   return events.flatMap((event) => {
-    const again = recheck.take(event).filter((one) => reported.has(violationKey(one)));
+    // A run records only its first violations.
+    const again = recheck
+      .take(event)
+      .filter((one) => reported.size >= VIOLATIONS_MAX || reported.has(violationKey(one)));
     if (event.type === 'violation') reported.add(violationKey(event));
     // It comes between its event and the next.
     return again.map(({ check }) => ({ check, seq: event.seq + 0.5, at: event.at }));
