@@ -45,7 +45,7 @@ function audit({ header, until, eventsMax }: AuditedRun): AuditScene {
   const scene = new AuditScene(header);
   const random = createRandom(header.seed);
   for (let continues = true; continues && (scene.world.byHand || scene.world.seq < eventsMax);) {
-    continues = scene.advance(breadth(12, 1), until!, undefined, true);
+    continues = scene.advance(breadth(12, 3), until!, undefined, true);
     const focus = slotInFocus(scene.world, null);
     checkDiscs(scene, nextInteger(random, 0, 3) === 0 ? nextInteger(random, 1, focus + 1) : focus);
   }

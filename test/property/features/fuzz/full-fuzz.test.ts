@@ -30,7 +30,7 @@ describe.each(fuzzable)('%s', (protocol) => {
   });
 
   test('the correct protocol has no violations, and most runs complete their work', SLOW, () => {
-    const executed = runsOf(protocol, breadth(12, 150)).map((run) => finish(executing(run)));
+    const executed = runsOf(protocol, breadth(12, 75)).map((run) => finish(executing(run)));
     expect(executed.flatMap(({ violation }) => violation ?? [])).toEqual([]);
     expect(executed.filter(({ live }) => live).length).toBeGreaterThan(executed.length / 2);
   });

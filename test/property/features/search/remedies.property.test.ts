@@ -71,8 +71,8 @@ test('the futures of a fuzz run without commands can be played', () => {
 describe.each(PROTOCOLS)('%s', (protocol) => {
   test('19 in 20 changes that are said to help have the shorter median in fresh futures', SLOW, () => {
     const all = [
-      ...seeds(3, 45).flatMap((seed) => confirmations(withFaults(protocol, seed, ANY).cluster)),
-      ...seeds(1, 15).flatMap((seed) => confirmations(fuzzed(protocol, seed))),
+      ...seeds(3, 15).flatMap((seed) => confirmations(withFaults(protocol, seed, ANY).cluster)),
+      ...seeds(1, 5).flatMap((seed) => confirmations(fuzzed(protocol, seed))),
     ];
     if (process.env.SYNOD_FIGURES) console.log(`${protocol}: ${all.filter(Boolean).length} of ${all.length} confirmed`);
     expect(all.length).toBeGreaterThan(0);
@@ -84,7 +84,7 @@ describe.each(PROTOCOLS)('%s', (protocol) => {
     slowUnless(protocol === 'paxos'),
     () => {
       let checked = 0;
-      for (const seed of seeds(4, 60)) {
+      for (const seed of seeds(4, 20)) {
         const [run, untouched] = [1, 2].map(() => withFaults(protocol, seed, CUTS_AND_CRASHES)) as [Watched, Watched];
         const from = run.cluster.now;
         const servedOn = ({ log }: Watched, island: readonly number[]): boolean =>

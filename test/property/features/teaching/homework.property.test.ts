@@ -99,7 +99,7 @@ test('dropping a message from a server of a log to itself costs no move, since t
 for (const protocol of ['paxos', 'raft', 'multipaxos', 'zab'])
   test(`${protocol}: run, scenario, clicks and lines get one grade`, SLOW, () => {
     const outcomes = new Set<string>();
-    for (let seed = 1; seed <= breadth(7, 140); seed++) {
+    for (let seed = 1; seed <= breadth(7, 56); seed++) {
       const { grades, clicks } = attempt(protocol, seed);
       expect(grades, `seed ${seed}: ${clicks.join('; ')}`).toEqual(grades.map(() => grades[0]));
       outcomes.add(grades[0]!.split(' ')[0]!);

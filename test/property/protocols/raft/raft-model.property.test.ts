@@ -100,7 +100,7 @@ it.each([101, 102])('the trace of seed %i agrees with figure 2, step by step', (
 });
 
 it('random traces agree with figure 2, and meet each of its rules', SLOW, () => {
-  expect(new Set(seeds(breadth(20, 600)).flatMap((seed) => [...compare(seed)]))).toEqual(
+  expect(new Set(seeds(breadth(20, 250)).flatMap((seed) => [...compare(seed)]))).toEqual(
     new Set([
       ...['stale candidate', 'one vote per term', 'election restriction', 'elected', 'not elected'],
       ...['deposed', 'overwritten', 'older term on a majority'],

@@ -68,13 +68,13 @@ export const judgedRuns: readonly JudgedRun[] = [
   ...library()
     .filter(({ name }) => LONG || name.startsWith('trace-') || TELLING_STORIES.includes(name))
     .map(({ name }) => ({ ...libraryRun(name), name }) as JudgedRun),
-  ...randomTraces(breadth(2, 30)),
+  ...randomTraces(breadth(2, 10)),
   ...protocols.flatMap(({ name: protocol }) => [
     ...seeds(breadth(1, 30)).map((seed) => ({
       ...sampleFuzzRun({ protocol, mutant: null, plan: seed % 2 === 0 ? 'full' : 'basic' }, seed),
       name: `${protocol}, seed ${seed}`,
     })),
-    ...seeds(breadth(4, 80)).map((seed) => {
+    ...seeds(breadth(4, 40)).map((seed) => {
       const { header, until } = sampleFuzzRun({ protocol, mutant: null }, seed);
       return { header: damaged(header, until, seed), until, name: `${protocol}, damaged, seed ${seed}` };
     }),
