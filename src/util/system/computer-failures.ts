@@ -78,7 +78,9 @@ export function threadFailure(thread: string, cause: Error | number | string): S
 
 /** Whether the computer ended a thread with this error. Any other uncaught error is a bug. */
 export function isThreadFailure(error: Error): boolean {
-  return systemCode(error).startsWith('ERR_WORKER_') || computerFailure(error) !== null;
+  // When a starting thread cannot open a package.json, only Node's message has the cause.
+  const lacksFiles = failureCodeIn(error.message) === 'EMFILE';
+  return lacksFiles || systemCode(error).startsWith('ERR_WORKER_') || computerFailure(error) !== null;
 }
 
 /** A thread's memory has a fixed limit, so work that exceeds it twice would do so however long it waited. */
