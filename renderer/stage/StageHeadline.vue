@@ -187,9 +187,11 @@ const asks = computed(
     <template v-if="run.hidesVotes">
       <component :is="part" v-for="(part, i) in featureParts('verdict')" :key="i" />
     </template>
-    <button v-else type="button" class="button" :class="{ primary: isStalled && low }" @click="askWhy">Why?</button>
-    <!-- A low stage has nodes right under the button, which then makes the offer by its colour. -->
-    <p v-if="isStalled && !low" class="offer">tries remedies</p>
+    <button v-else type="button" class="button" :class="{ primary: isStalled && (low || wraps) }" @click="askWhy">
+      Why?
+    </button>
+    <!-- A low or narrow stage has no room under the button, which then makes the offer by its colour. -->
+    <p v-if="isStalled && !low && !wraps" class="offer">tries remedies</p>
   </div>
   <div
     ref="box"

@@ -222,6 +222,14 @@ footer {
   background: var(--surface);
 }
 
+/* In a low window, they would cover the fields. */
+@media (max-height: 599px) {
+  footer,
+  .side > :is([role='alert'], .progress:has(progress)) {
+    position: static;
+  }
+}
+
 .side > * {
   flex: none;
 }
