@@ -33,8 +33,10 @@ const FAULTY_STEPS = {
   'votes-added-up': 7,
 };
 
-/** This variant ignores a tenth of the prepares. With this seed, two traces then lack a promise that they need. */
 const NOT_PLAYED = {
+  // With its vote in 2.3, n3 promises 3.3. So it refuses the trace's ballot 3.1.
+  'promise-with-vote': [expect.stringMatching('^later-value-not-saved 5 6: n1 has sent no accept')],
+  // This variant ignores a tenth of the prepares. With this seed, two traces then lack a promise that they need.
   'vote-without-prepare': ['commonest-vote', 'decision-without-own-vote'].map((trace) =>
     expect.stringMatching(`^${trace} 5 4: n5 has sent no accept`),
   ),
