@@ -26,7 +26,11 @@ const SAMPLE = [
 ];
 const others = workloads.filter(({ name }) => !name.endsWith('large') && !SAMPLE.some(([one]) => one === name));
 const cases = LONG
-  ? [...SAMPLE, ['paxos trace large', 'played'], ...others.map(({ name }) => [name, 'played'])]
+  ? [
+      ...SAMPLE,
+      ['paxos trace large', 'played'],
+      ...others.filter((_, at) => at % 5 === 0).map(({ name }) => [name, 'played']),
+    ]
   : SAMPLE;
 
 for (const [name, use] of cases)

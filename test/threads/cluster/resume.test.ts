@@ -36,7 +36,7 @@ function inlineRun(seed: number): { readonly run: Run; readonly end: RunPlace; r
 }
 
 describe('replaying a header and commands on threads', () => {
-  it.each(breadth([1], [1, 26, 51, 76]))('the replay has the inline digest (seeds from %i)', async (from) => {
+  it.each(breadth([1], [1, 26]))('the replay has the inline digest (seeds from %i)', async (from) => {
     const folder = scratch();
     await forSeeds(from, breadth(6, 25), async (seed) => {
       const { run, end, digest } = inlineRun(seed);

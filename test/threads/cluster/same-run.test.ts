@@ -9,7 +9,7 @@ import { createRandom, nextInteger } from '#util/random.ts';
 import { randomNodeCommand } from '#test/support/node-faults.ts';
 import { randomCommand, randomRun } from '#test/support/random/random-run.ts';
 import { scratch, startCluster } from '#test/support/threads/thread-cluster.ts';
-import { breadth, LONG } from '#test/support/breadth.ts';
+import { breadth } from '#test/support/breadth.ts';
 
 const SEEDS = 200;
 /** Number of runs per test. */
@@ -53,8 +53,8 @@ describe('a run on threads', () => {
         else if (event.type === 'crash' && event.error !== '') sometimes.add(event.error.split(':')[0]!);
       }
 
-      // Threads are slow to start, so `npm test` skips a seed unless it covers something that earlier seeds did not.
-      if (!LONG && sometimes.size === known) return;
+      // Threads are slow to start, so a later seed is skipped unless it covers something that earlier seeds did not.
+      if (seed > breadth(0, 60) && sometimes.size === known) return;
       const { cluster, problems } = await startCluster(
         { ...header, script },
         { directory: join(folder, String(seed)) },

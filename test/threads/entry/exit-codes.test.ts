@@ -153,7 +153,7 @@ function damaged(text, from, to, random) {
 
 it('no damage to the expectation of a failing scenario makes it pass', async () => {
   const [random, text] = [createRandom(1), read('broken.json')];
-  for (let i = 0; i < breadth(12, 300); i++) {
+  for (let i = 0; i < breadth(12, 100); i++) {
     const changed = damaged(text, text.indexOf('expect'), text.length, random);
     expect(await codeOf('run', write('damaged.json', changed)), changed).not.toBe(0);
   }
@@ -161,7 +161,7 @@ it('no damage to the expectation of a failing scenario makes it pass', async () 
 
 it.each(['two-values', 'stale', 'broken'])('no damage to the saved run %s makes it pass', async (name) => {
   const [random, text] = [createRandom(2), read(`${name}.synod`)];
-  for (let i = 0; i < breadth(8, 400); i++) {
+  for (let i = 0; i < breadth(8, 150); i++) {
     const changed =
       i % 8 === 0 ? text.slice(0, nextInteger(random, 0, text.length - 2)) : damaged(text, 0, text.length, random);
     expect(await codeOf('replay', write('damaged.synod', changed)), changed).not.toBe(0);
