@@ -99,9 +99,9 @@ describe.runIf(why === '')(`the .deb in a bare Debian${why}`, { timeout }, () =>
     const inside = async (folder: string) => (await system.runAsUser(['ls', '-A', folder])).out.trim().split('\n');
     const ours = async (folder: string) => (await inside(folder)).filter((name) => /synod/i.test(name));
     expect(await ours(`${USER_HOME}/.config`)).toEqual(['Synod']);
-    // The cache holds only the commands' compiled code, which can be made again.
+    // The cache holds only the commands' compiled code, and the hashes of the files that they wrote.
     expect(await ours(`${USER_HOME}/.cache`)).toEqual(['synod']);
-    expect(await inside(`${USER_HOME}/.cache/synod`)).toEqual(['compiled']);
+    expect(await inside(`${USER_HOME}/.cache/synod`)).toEqual(['compiled', 'outputs']);
   });
 
   it("removing the .deb leaves only the user's data and cache", async () => {
