@@ -65,7 +65,9 @@ class Browser {
   /** Seeks a handout or animation to each fraction of its length, and returns the content visible at the last one. */
   async seek(...shares: number[]) {
     const seen = await this.page.evaluate(async (stops) => {
-      const [svg, range] = [document.querySelector('svg')!, document.querySelector('input')];
+      // The picture of a broken run stands within another, which has its label. It has a clock of its own.
+      const svg = document.querySelector('svg svg[role]') ?? document.querySelector('svg')!;
+      const range = document.querySelector('input');
       for (const share of stops) {
         if (range === null) {
           svg.pauseAnimations();

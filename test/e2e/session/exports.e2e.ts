@@ -41,13 +41,15 @@ const everyFifth = folders.flatMap((folder) =>
 for (const story of breadth(['joint-consensus'], everyFifth)) {
   test(`every export format of ${story} parses completely @slow`, async ({ reader, folder }) => {
     const { as, events, seconds } = saved(folder, stories.get(story)!);
-    const given = parseYaml(readFileSync(stories.get(story)!, 'utf8')).names ?? [];
+    const { names: given = [], mutant } = parseYaml(readFileSync(stories.get(story)!, 'utf8'));
     const nodes = [...new Set(events.filter((event) => 'node' in event).map(({ node }) => node))];
     const names = nodes.map((node) => given[node - 1] ?? nameOf(node));
     const participants = nodes.map((node) => [nameOf(node), ...given.slice(node - 1, node)].join(' as '));
     const arrows = events.filter(({ type }) => type === 'deliver' || type === 'lost').length;
 
-    expect(JSON.stringify(jsonLines(printed(...as('jsonl'))))).toBe(JSON.stringify(events));
+    const lines = jsonLines(printed(...as('jsonl')));
+    expect(JSON.stringify(lines.map(({ broken: _, ...event }) => event))).toBe(JSON.stringify(events));
+    expect(lines.filter(({ broken }) => broken)).toHaveLength(mutant ? events.length : 0);
 
     const rows = parse(printed(...as('csv')), { columns: true });
     expect(rows.map(({ text }) => text)).toEqual(events.map(({ text }) => text));
@@ -68,7 +70,7 @@ for (const story of breadth(['joint-consensus'], everyFifth)) {
     const plantuml = synod(...as('plantuml')).stdout;
     expect(plantuml.match(/^\w+ ->x? /gm)).toHaveLength(arrows);
     expect(plantuml.replace(/^(participant ("\w+" as )?\w+|(\w+ ->x?|note over)( \w+,?)+ : .+)\n/gm, '')).toBe(
-      '@startuml\n@enduml\n',
+      `@startuml\n${mutant ? `title ${lines[0].broken}\n` : ''}@enduml\n`,
     );
 
     expect(xmlTexts(printed(...as('svg')))).toEqual(expect.arrayContaining(names));
@@ -192,9 +194,11 @@ for (const [story, seconds] of Object.entries(moments).slice(0, breadth(1, Infin
     const stage = app.page.locator('section.stage');
     // While new servers catch up, the window tells of an entry only if it is selected.
     if (story === 'joint-consensus') for (const key of ['Home', 'Enter']) await app.page.getByRole('grid').press(key);
-    // The window spreads these sentences over two lines, and names the leader more briefly.
-    for (const sentence of headline.replace(/leads (with|in) /, 'leads ').split(/\.(?: |$)/))
-      await expect(stage.locator('.headline')).toContainText(sentence);
+    // The window spreads these sentences over two lines, and names the leader and a long entry more briefly.
+    const brief = headline
+      .replace(/leads (with|in) /, 'leads ')
+      .replace(/Slot (\d+) is chosen: repeat [^.]*/, 'has chosen slot $1');
+    for (const sentence of brief.split(/\.(?: |$)/)) await expect(stage.locator('.headline')).toContainText(sentence);
     const values = (selector: string, name: string) =>
       stage.locator(selector).evaluateAll((all, key) => all.map((one) => one.getAttribute(key)!).sort(), name);
     expect(seen).toMatchObject({
