@@ -58,14 +58,14 @@ test('a saved run and a finding hold the home folder as ~, and still start the p
   const atHome = (line: string, program: string) =>
     ended(spawn(process.execPath, [cli, ...line.split(' '), '--program', program], { cwd: folder, env }));
   const program = `node "${join(folder, 'my', 'node.mjs')}" lock-step`;
-  expect(await atHome('run --nodes 1 --until 1 --out home.synod', program)).toMatchObject({ code: 0 });
-  expect(await atHome('fuzz --runs 3 --out home-found', `${program} stale`)).toMatchObject({ code: 6 });
+  expect(await atHome('run --nodes 1 --seed 1 --until 1 --out home.synod', program)).toMatchObject({ code: 0 });
+  expect(await atHome('fuzz --runs 3 --seed 1 --out home-found', `${program} stale`)).toMatchObject({ code: 6 });
   const files = ['home.synod', ...readdirSync(join(folder, 'home-found')).map((name) => `home-found/${name}`)];
   const texts = files.map((name) => readFileSync(join(folder, name), 'utf8'));
   expect(texts.length).toBeGreaterThan(2);
   expect(texts.filter((text) => text.includes(basename(folder)))).toEqual([]);
   const { command } = JSON.parse(texts[0]!).header.config;
-  expect(await atHome('run --nodes 1 --until 1', command)).toMatchObject({ code: 0 });
+  expect(await atHome('run --nodes 1 --seed 1 --until 1', command)).toMatchObject({ code: 0 });
 });
 
 test.each([
@@ -87,7 +87,7 @@ test.each([
 
 test.each([
   ['run --nodes 1 --clients 3 --seed 1 --until 5', 'stale', 6],
-  ['run --nodes 1 --until 2', '', 0],
+  ['run --nodes 1 --seed 1 --until 2', '', 0],
   ['run --nodes 1', 'mute', 7],
   ['test --nodes 1 --threads 1', '', 7],
 ])('with its output closed, %s %s exits with %i', SLOW, async (line, flaw, code) => {
