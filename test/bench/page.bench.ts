@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { browsers, type Tab } from '../e2e/page/browsers.ts';
@@ -37,7 +38,8 @@ const framesPerSecond = (tab: Tab) =>
 
 async function run(): Promise<BenchRow[]> {
   execFileSync(process.execPath, ['build/build.mjs', 'page']);
-  await (await import(pathToFileURL('build/setup/browsers.mjs').href)).ensureBrowsers(true);
+  // The script finds the checkout from its own place, so it must stay out of the bundle.
+  await createRequire(import.meta.url)('#build/setup/browsers.mjs').ensureBrowsers(true);
   writeTimedPage();
   const rows: Omit<BenchRow, 'bench'>[] = [
     { metric: 'size', value: statSync(PAGE).size / 1e6, unit: 'MB', reference: 7, referenceName: 'Limit of an export' },

@@ -1,17 +1,17 @@
 /** Builds an earlier release from the repository's history, so that a bench can measure it in the same run. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Refusal } from '#util/refusal.ts';
 
 export const RELEASE = { version: '1.3.0', commit: '6c339bc66' };
 
-/** Returns the folder of the built release. It stays in `out`, and uses this checkout's dependencies. */
+/** Returns the folder of the built release. It stays in `out`, with the dependencies of its own time. */
 export function builtRelease(): string {
   const folder = resolve('out', 'bench', RELEASE.version);
   if (!existsSync(folder)) extractTo(folder);
-  const build = "await (await import('./build/build.mjs')).build()";
-  execFileSync(process.execPath, ['--input-type=module', '--eval', build], { cwd: folder, stdio: 'ignore' });
+  // Its standard output would spoil that of --json.
+  execFileSync(process.execPath, ['build/build.mjs'], { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
   return folder;
 }
 
@@ -29,6 +29,5 @@ function extractTo(folder: string): void {
   }
   execFileSync('tar', ['-xf', archive, '-C', unfinished]);
   rmSync(archive);
-  symlinkSync(resolve('node_modules'), join(unfinished, 'node_modules'), 'junction');
   renameSync(unfinished, folder);
 }
