@@ -31,7 +31,8 @@ export interface SchedulerState {
   readonly client: AutoClientState;
   readonly roles: LogRolesState;
   readonly retirements: RetirementsState;
-  readonly script: ScriptState;
+  /** Without it, the header's script starts from its beginning. */
+  readonly script: ScriptState | undefined;
   readonly log: EventLogState;
   readonly commands: number;
   /** The monitor's saved state; undefined if the run is not checked. */

@@ -42,7 +42,7 @@ export class IslandFutures {
     this.#world = world;
     this.#header = { ...cluster.scheduler.header, script: [] };
     const { scheduler, ...rest } = cluster.checkpoint();
-    this.#start = { ...rest, scheduler: { ...scheduler, monitor: undefined } };
+    this.#start = { ...rest, scheduler: { ...scheduler, monitor: undefined, script: undefined } };
     const hasClient = this.island.some((node) => isClient(node) && world.nodes.get(node)!.up);
     if (hasClient || cluster.scheduler.protocol.propose !== null) return;
     const client = Math.min(CLIENT_FIRST + this.#header.clients, ACTORS_MAX);

@@ -211,3 +211,9 @@ test.each([
   expect(titles).toContain('Latency as before');
   expect(titles).not.toContain('Fit the timers');
 });
+
+test('a command of the file whose condition has come true is left out of the futures too', () => {
+  const heal = 'when: n1 crashes, plus: 20 s, type: restart, node: n1';
+  const { remedies } = remediesAt(runUntil(10, `${PAXOS}, nodes: 3`, ...crashes(1, 2), heal), [[3]]);
+  expect(remedies.find(({ verdict }) => verdict === 'baseline')).toMatchObject({ wait: null });
+});
