@@ -35,6 +35,8 @@ const shoot = ({ page }: Person, name: string) => page.screenshot({ path: join(d
 const click = ({ page }: Person, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 
 async function take(person: Person, name: string): Promise<void> {
+  await expect(person.page.getByText('Playing the changes')).toHaveCount(0);
+  await expect(person.page.getByText('internal error')).toHaveCount(0);
   await person.page.mouse.move(0, 0);
   await person.blur();
   await person.waitForStillStage();
@@ -530,6 +532,8 @@ test('picture: an outcome that can still change', async ({ person }) => {
   await person.selectColumn(2);
   await page.keyboard.press('Shift+Y');
   await expect(page.getByRole('region', { name: 'Why' }).getByRole('status')).toContainText(/^Yes/);
+  await expect(page.getByText('Playing the changes')).toHaveCount(0);
+  await page.getByText('Can it still change?').evaluate((heading) => heading.scrollIntoView());
   await take(person, 'search');
 });
 
