@@ -219,3 +219,23 @@ for (const name of ['lesson-1', 'overwrite-by-hand']) {
       await expect(part).toBeInViewport({ ratio: 0.98 });
   });
 }
+
+test.describe('with a finger', () => {
+  test.use({ hasTouch: true });
+
+  test('a tap on a mark of Repeat’s chart opens its run, and one beside it does not @page', async ({ person }) => {
+    const { app, page } = person;
+    const view = page.getByRole('region', { name: 'Repeat', exact: true });
+    await person.begin({ seed: 7, client: {} });
+    await app.advance(10);
+    await app.find('Repeat');
+    await view.getByRole('textbox', { name: 'Seeds' }).fill('4');
+    await page.keyboard.press('Enter');
+    await view.getByText('4 runs. No check failed.').waitFor();
+    const chart = view.getByRole('img', { name: /^Chart of/ });
+    await chart.tap({ position: { x: 2, y: 2 } });
+    await expect(view).toBeVisible();
+    await chart.locator('path[transform^="matrix("]').last().tap({ force: true });
+    await expect(page.getByRole('button', { name: 'Back to the repeat' })).toBeVisible();
+  });
+});

@@ -14,7 +14,7 @@ const emit = defineEmits<{ open: [point: number, seed: number] }>();
 
 const element = useTemplateRef<HTMLElement>('element');
 const width = ref(800);
-const tip = shallowRef<{ title: string; lines: readonly string[]; x: number; y: number } | null>(null);
+const tip = shallowRef<{ mark: ChartMark; title: string; lines: readonly string[]; x: number; y: number } | null>(null);
 let chart: ReturnType<typeof createChart> | null = null;
 let selected: Record<string, boolean> = {};
 /**
@@ -47,24 +47,27 @@ function draw(): void {
   chart.setOption({ ...option, legend: { ...option.legend, selected } }, true);
 }
 
+/** The chart's own click needs one shape under both press and release, but a mark grows under the pointer. */
+function openPointed(): void {
+  if (tip.value !== null) emit('open', tip.value.mark.point, tip.value.mark.seed);
+}
+
 function listenTo(created: ReturnType<typeof createChart>) {
   created.on('legendselectchanged', (event) => void ({ selected } = event as { selected: Record<string, boolean> }));
-  created.on('click', ({ data }) => {
-    const mark = markIn(data);
-    if (mark !== undefined) emit('open', mark.point, mark.seed);
-  });
-  created.on('mouseover', ({ data, event }) => {
-    const mark = markIn(data);
-    const point = mark && props.report.points[mark.point];
-    if (!mark || !point || !event) return;
-    const lines = [
-      mark.text,
-      ...pointRealityText(props.report, point),
-      ...caveatsOf(point).map(({ text }) => text),
-      props.report.axes.length > 0 ? 'Click to show its table' : `Click to open this run (seed ${mark.seed})`,
-    ];
-    tip.value = { title: positionText(props.report, point), lines, x: event.offsetX, y: event.offsetY };
-  });
+  // In Edge, a finger presses a mark without having come over it.
+  for (const type of ['mouseover', 'mousedown'] as const)
+    created.on(type, ({ data, event }) => {
+      const mark = markIn(data);
+      const point = mark && props.report.points[mark.point];
+      if (!mark || !point || !event) return;
+      const lines = [
+        mark.text,
+        ...pointRealityText(props.report, point),
+        ...caveatsOf(point).map(({ text }) => text),
+        props.report.axes.length > 0 ? 'Click to show its table' : `Click to open this run (seed ${mark.seed})`,
+      ];
+      tip.value = { mark, title: positionText(props.report, point), lines, x: event.offsetX, y: event.offsetY };
+    });
   created.on('mouseout', () => {
     tip.value = null;
     if (stale) requestAnimationFrame(draw);
@@ -81,6 +84,8 @@ function listenTo(created: ReturnType<typeof createChart>) {
         class="drawing"
         role="img"
         :aria-label="`Chart of ${measureOf(report).title}. The table has the same values.`"
+        @pointerdown.capture="$event.pointerType === 'touch' && (tip = null)"
+        @click="openPointed"
       />
     </div>
     <div
