@@ -47,14 +47,17 @@ function draw(): void {
   chart.setOption({ ...option, legend: { ...option.legend, selected } }, true);
 }
 
-/** The chart's own click needs one shape under both press and release, but a mark grows under the pointer. */
+/**
+ * Opens the mark that the tooltip describes. We do not use ECharts' click event, because it fires only if the press and
+ * the release hit the same shape, and shapes change while the pointer is on them.
+ */
 function openPointed(): void {
   if (tip.value !== null) emit('open', tip.value.mark.point, tip.value.mark.seed);
 }
 
 function listenTo(created: ReturnType<typeof createChart>) {
   created.on('legendselectchanged', (event) => void ({ selected } = event as { selected: Record<string, boolean> }));
-  // In Edge, a finger presses a mark without having come over it.
+  // In the Edge browser, ECharts sends no mouseover for a touch, so the press must also set the tooltip.
   for (const type of ['mouseover', 'mousedown'] as const)
     created.on(type, ({ data, event }) => {
       const mark = markIn(data);
