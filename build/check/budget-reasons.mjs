@@ -74,4 +74,9 @@ export const REASONS = [
     title: 'the grader does not trust a submitted file to state the digests',
     reason: 'it guards a rule of test/rules, which only a quick test can',
   },
+  {
+    file: 'test/unit/scenario/history-verdict.test.ts',
+    title: 'the summary judges the last operation of a long history',
+    reason: 'it guards a rule of test/rules, which only a quick test can',
+  },
 ];

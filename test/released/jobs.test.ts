@@ -7,7 +7,7 @@ import { ENGINE_VERSION } from '#protocols/kit/engine.ts';
 import { sample } from '../support/breadth.ts';
 import { folderContents } from '../support/disks/folder-contents.ts';
 import { ENGINE_5, jsonLines, synod, withoutConclusion } from './released.ts';
-import { SLOW } from '../support/tiers.ts';
+import { SLOW, slowUnless } from '../support/tiers.ts';
 
 const ATLAS = 'atlas --protocols raft-basic --graphs d4,d5 --seeds 1 --threads 1';
 const SWEEP = 'sweep loss-cost --vary loss=5% --protocols raft --seeds 2 --until 3 --threads 1';
@@ -45,19 +45,20 @@ const resultIn = (text: string) => ({
   conclusion: 0,
 });
 
-it.each([
+for (const [command, format, expected] of [
   ['sweep', '--csv', 'sweep-merged.csv'],
   ['compare', '--csv', 'compare-merged.csv'],
   ['fuzz', '--json', 'fuzz-merged.json'],
   ['atlas', '--json', 'poster/atlas.json'],
-])('%s shards merge to the released result', async (command, format, expected) => {
-  const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
-  // The comparison's file has a "never", which the release did not judge.
-  expect([merged.code, asReleased(withoutConclusion(merged.output))]).toEqual([
-    command === 'compare' ? 7 : 0,
-    read(expected),
-  ]);
-});
+])
+  it(`${command} shards merge to the released result`, slowUnless(command !== 'sweep'), async () => {
+    const merged = await run(`${command} --merge ${command}-shard-2.json ${command}-shard-1.json ${format}`);
+    // The comparison's file has a "never", which the release did not judge.
+    expect([merged.code, asReleased(withoutConclusion(merged.output))]).toEqual([
+      command === 'compare' ? 7 : 0,
+      read(expected),
+    ]);
+  });
 
 it.each(JOBS)('%s reuses a resume folder and runs the missing shard with engine 5', SLOW, async (command, job) => {
   rmSync(join(cwd, 'progress', `${command}-2-of-2.progress`));

@@ -30,7 +30,7 @@ async function enter(): Promise<void> {
 
 const first = (): string => one('[role="option"][aria-selected="true"] .title').textContent;
 
-it('Find offers a run with separate roles', async () => {
+it('Find offers a run with separate roles', SLOW, async () => {
   const { ui } = await scene();
   show(FindDialog);
   await settled();

@@ -16,6 +16,7 @@ import {
   show,
   type TestScene,
 } from '../support/mounting.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 const SECOND = 1_000_000;
 const TEA = '{ at: 2 s, type: propose, node: n1, value: tea, slot: 1 }';
@@ -156,7 +157,7 @@ it('the button makes several changes as one act, which ends the stall and can be
   expect(state()).toEqual([false, 1]);
 });
 
-it('the notice names a setting by its label', async () => {
+it('the notice names a setting by its label', SLOW, async () => {
   const on = await askWhy(`network: { latency: 4 s }, commands: [${TEA}]`);
   await rowsAfter(on);
   one('[aria-label="Do it: Fit the timers"]').click();

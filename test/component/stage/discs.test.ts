@@ -9,6 +9,7 @@ import { drawNode } from '#view/stage/svg/draw-node.ts';
 import { fitStrip, stripOf } from '#view/stage/strip.ts';
 import { one, play, settled, type TestScene } from '../support/mounting.ts';
 import { clearStage, node, stage, stubStageLayout } from './stage-scene.ts';
+import { SLOW } from '#test/support/tiers.ts';
 
 beforeEach(stubStageLayout);
 afterEach(clearStage);
@@ -104,7 +105,7 @@ it('the minority is seen falling behind, and catching up after the heal', async 
   ]);
 });
 
-it('a node that was left behind in an instance says what it accepted there', async () => {
+it('a node that was left behind in an instance says what it accepted there', SLOW, async () => {
   const on = await majorityChooses();
   await on.run.command({ type: 'propose', node: 1, value: 'red', slot: 1 });
   while (node(2).dataset.disc !== 'ring') await play(on, 10_000);

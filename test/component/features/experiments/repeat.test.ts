@@ -89,7 +89,7 @@ async function partitioned(options: BridgeOptions = {}, seeds: number | null = S
 
 const repeat = () => click('[data-action="repeat"]');
 
-test('a question closes the repeat, whose figures could answer it', async () => {
+test('a question closes the repeat, whose figures could answer it', SLOW, async () => {
   const { ui } = await partitioned({}, 1);
   await repeat();
   expect(ui.showsRepeats).toBe(true);
@@ -195,7 +195,7 @@ test('an act can be moved and removed, and the run keeps the form', SLOW, async 
   expect(field('Time of “Healed”').value).toBe('0:20');
 });
 
-test('Undo and Redo retrace the edits of the acts, and never reach the run behind the repeat', async () => {
+test('Undo and Redo retrace the edits of the acts, and never reach the run behind the repeat', SLOW, async () => {
   const on = await partitioned({}, 1);
   const before = await on.bridge.service.snapshot();
   const [undo, redo] = ['undo', 'redo'].map((name) => () => click(`[data-action="${name}"]`));
@@ -284,7 +284,7 @@ test('the worst run opens, and the way back has the user’s run, its undo and i
   expect(await on.bridge.service.undo()).toMatch(/heal/i);
 });
 
-test('an opened run says which it is, and the way back shows the form that was played', async () => {
+test('an opened run says which it is, and the way back shows the form that was played', SLOW, async () => {
   const on = await partitioned();
   await repeat();
   await type('Seeds', '2');

@@ -23,7 +23,7 @@ import { primaryCopy, programRun } from '#test/support/programs/memory-programs.
 import { reported, reportedJson } from '#test/support/reported.ts';
 import { MODES, sampleRun } from '#test/support/random/sampled-run.ts';
 import { libraryRun, played, runOf } from '#test/support/scenarios.ts';
-import { SLOW } from '#test/support/tiers.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
 import { discardsIn } from './accounts/discards.ts';
 import { campaignsIn, doubtsIn, islandsAfter, requestsIn, rowOf } from './accounts/recount.ts';
 
@@ -311,7 +311,11 @@ async function expectLaw(protocol, seed: number) {
 describe.each(protocols)('$name', (protocol) => {
   const { name } = protocol;
 
-  it('the rows equal a count from the events, wherever they are shown', () => expectLaw(protocol, 1));
+  it(
+    'the rows equal a count from the events, wherever they are shown',
+    slowUnless(name === 'paxos' || name === 'raft'),
+    () => expectLaw(protocol, 1),
+  );
 
   it.each(seeds(breadth(2, 40)))('the law holds with seed %i', SLOW, (seed) => expectLaw(protocol, seed));
 

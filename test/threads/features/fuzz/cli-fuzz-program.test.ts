@@ -49,7 +49,7 @@ test('a program that answers nothing passes neither the fuzzer nor the check', S
   });
 });
 
-test('invalid output is mentioned even if every check passes', async () => {
+test('invalid output is mentioned even if every check passes', SLOW, async () => {
   const script = `"${join(root, 'test/support/programs/proxy-node.mjs')}" lock-step garbage`;
   expect(await run('fuzz --nodes 1 --threads 1 --runs 1 --without crash', script)).toMatchObject({
     code: 0,

@@ -19,7 +19,7 @@ import { defaultRun } from '#scenario/default-run.ts';
 import { createRandom, nextInteger, nextItem } from '#util/random.ts';
 import { fullClause } from '#view/results/cause-text.ts';
 import { breadth } from '../../../../support/breadth.ts';
-import { SLOW } from '../../../../support/tiers.ts';
+import { SLOW, slowUnless } from '../../../../support/tiers.ts';
 import { Attempts } from './attempts.ts';
 import { Ballots } from './ballots.ts';
 import { FAULTS, fittedHeader, healthyHeader, PROTOCOLS, SECOND, Watched } from './faults.ts';
@@ -135,38 +135,42 @@ function fuzzed(protocol: string, seed: number): Watched {
 }
 
 describe.each(PROTOCOLS)('%s', (protocol) => {
-  test('with two and three faults at once, the shares equal a count from the events', () => {
-    const seen = new Set<string>();
-    for (const seed of seeds(10, 150)) {
-      const run = fuzzed(protocol, seed);
-      const recount = new (protocolNamed(protocol).leaders ? Attempts : Ballots)(
-        run.cluster.scheduler.header,
-        run.events,
-      );
-      // The count learns from the next event that a link has flapped or a node has thawed.
-      const periods = run.periods(run.events.at(-1).at);
-      for (const [index, { islands }] of periods.entries())
-        for (const row of islands) {
-          const name = `seed ${seed}, period ${index}: ${JSON.stringify(row.waited)}`;
-          expectSound(row, run, name);
-          if (row.longest === null) continue;
-          const { waited, longest } = row;
-          const { request, from, to } = longest;
-          const ended = run.log.records().findLast((one) => one.request === request && one.type !== 'asked');
-          const end = Math.min(periods[index + 1]?.seq ?? Infinity, ended?.seq ?? Infinity);
-          for (const kind of Object.keys(waited)) seen.add(kind);
-          if (recount.isChangingMembers(from, to)) continue;
-          for (const { type, at } of run.events) if (at < to) seen.add(type);
-          const obstacles = recount.obstacles(request.node, from, to);
-          expect(only(waited, OBSTACLES), name).toEqual(only(obstacles, OBSTACLES));
-          const shares = recount.sharesOf(request, from, to, end, ended?.seq === end && ended.type === 'rejected');
-          shares.disk = (shares.disk ?? 0) + (obstacles.disk ?? 0);
-          expect(only(waited, TRIES), name).toEqual(only(shares, TRIES));
-        }
-    }
-    expect([...seen]).toEqual(expect.arrayContaining(['no-quorum', 'loss', 'work', 'disk', 'duplicate', 'resent']));
-    expect(seen.has('members')).toBe(protocolNamed(protocol).membership);
-  });
+  test(
+    'with two and three faults at once, the shares equal a count from the events',
+    slowUnless(protocol === 'raft'),
+    () => {
+      const seen = new Set<string>();
+      for (const seed of seeds(10, 150)) {
+        const run = fuzzed(protocol, seed);
+        const recount = new (protocolNamed(protocol).leaders ? Attempts : Ballots)(
+          run.cluster.scheduler.header,
+          run.events,
+        );
+        // The count learns from the next event that a link has flapped or a node has thawed.
+        const periods = run.periods(run.events.at(-1).at);
+        for (const [index, { islands }] of periods.entries())
+          for (const row of islands) {
+            const name = `seed ${seed}, period ${index}: ${JSON.stringify(row.waited)}`;
+            expectSound(row, run, name);
+            if (row.longest === null) continue;
+            const { waited, longest } = row;
+            const { request, from, to } = longest;
+            const ended = run.log.records().findLast((one) => one.request === request && one.type !== 'asked');
+            const end = Math.min(periods[index + 1]?.seq ?? Infinity, ended?.seq ?? Infinity);
+            for (const kind of Object.keys(waited)) seen.add(kind);
+            if (recount.isChangingMembers(from, to)) continue;
+            for (const { type, at } of run.events) if (at < to) seen.add(type);
+            const obstacles = recount.obstacles(request.node, from, to);
+            expect(only(waited, OBSTACLES), name).toEqual(only(obstacles, OBSTACLES));
+            const shares = recount.sharesOf(request, from, to, end, ended?.seq === end && ended.type === 'rejected');
+            shares.disk = (shares.disk ?? 0) + (obstacles.disk ?? 0);
+            expect(only(waited, TRIES), name).toEqual(only(shares, TRIES));
+          }
+      }
+      expect([...seen]).toEqual(expect.arrayContaining(['no-quorum', 'loss', 'work', 'disk', 'duplicate', 'resent']));
+      expect(seen.has('members')).toBe(protocolNamed(protocol).membership);
+    },
+  );
 
   test('in any run of the fuzzer, the shares sum to the wait, and the cause is the largest', SLOW, () => {
     for (const seed of seeds(3, 60)) {

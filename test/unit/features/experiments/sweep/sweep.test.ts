@@ -18,7 +18,7 @@ import { variablesOf } from '#features/experiments/sweep/settings.ts';
 import { notesOf, unfinishedText } from '#features/experiments/sweep/text.ts';
 import { sweepScenario } from '#features/experiments/sweep/write.ts';
 import { swept } from '#test/support/swept.ts';
-import { SLOW } from '#test/support/tiers.ts';
+import { SLOW, slowUnless } from '#test/support/tiers.ts';
 
 const file = (protocol: string, more = '') => `synod: 1\ntitle: A <b> & c\nprotocol: ${protocol}\n${more}\n`;
 const headerOf = (text: string) => scenarioRun(parseScenario(text, 'a.yaml'), 1).header;
@@ -90,17 +90,18 @@ test('a mistake in a file is reported with its line', () => {
   );
 });
 
-test.each([
+for (const name of [
   'election-timeout',
   'loss-cost',
   'etcd-election-timeout',
   'distance-cost',
   'rolling-restart',
   'rivals-and-loss',
-])('%s is the same sweep after an export', (name) => {
-  const start = experimentIn(experiments[name], name, null);
-  expect(sweepIn(sweepScenario(start, start.sweep, start.until), name)).toEqual(sweepIn(experiments[name], name));
-});
+])
+  test(`${name} is the same sweep after an export`, slowUnless(name === 'election-timeout'), () => {
+    const start = experimentIn(experiments[name], name, null);
+    expect(sweepIn(sweepScenario(start, start.sweep, start.until), name)).toEqual(sweepIn(experiments[name], name));
+  });
 
 test('a sweep warns if the varied setting has no effect', () => {
   const text = file('raft', 'commands: [{ at: 1 s, type: network, settings: { loss: 0 } }]');

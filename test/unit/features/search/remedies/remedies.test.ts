@@ -151,7 +151,7 @@ const SLOW_COMMIT = [
   'at: 1 s, type: link, from: n5, both: true, settings: { latency: 3 s }',
 ] as const;
 
-test('timers that let half of the requests be refused say so, and do not hide the cure of both faults', () => {
+test('timers that let half of the requests be refused say so, and do not hide the cure of both faults', SLOW, () => {
   const report = remediesAt(runUntil(30, ...SLOW_COMMIT));
   const fitted = report.remedies.find(({ title }) => title === 'Fit the timers')!;
   expect(noteText(fitted, report)).toMatch(/; [45]\d % of the requests fail/);
