@@ -62,3 +62,11 @@ export const ENGINE_5_DEFAULTS: { readonly [protocol: string]: ProtocolDefaults 
   },
   twophase: { clients: 0, config: { patience: 2_000_000, refuses: 0 } },
 };
+
+const { paxos, raft } = ENGINE_5_DEFAULTS;
+
+export const ENGINE_12_DEFAULTS: { readonly [protocol: string]: ProtocolDefaults } = {
+  ...ENGINE_5_DEFAULTS,
+  paxos: { ...paxos!, config: { ...paxos!.config, adaptiveTimeout: true } },
+  raft: { ...raft!, config: { ...raft!.config, joining: 'catch-up' } },
+};

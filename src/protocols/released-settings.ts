@@ -58,4 +58,5 @@ export const releasedSettings: readonly ReleasedSettings[] = [
   },
   { engine: 10, added: { client: 'demo' } },
   { engine: 11, added: { paxos: 'adaptiveTimeout', client: 'steady everyIsland' } },
+  { engine: 12, added: { raft: 'joining' } },
 ];

@@ -68,7 +68,7 @@ it('the data folder keeps its practice answers', async () => {
   });
 });
 
-it.each([7, 8, 9, 10, '10/release', 11, '11/release'])(
+it.each([7, 8, 9, 10, '10/release', 11, '11/release', 12])(
   'code that was written against the types of engine %s still compiles',
   SLOW,
   (engine) => {

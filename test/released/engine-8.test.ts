@@ -19,6 +19,7 @@ import {
   ENGINE_9,
   ENGINE_10,
   ENGINE_11,
+  ENGINE_12,
   jsonLines,
   RELEASE_10,
   RELEASE_11,
@@ -73,6 +74,7 @@ it.each([
   ['1.3', RELEASE_10],
   ['engine 11', ENGINE_11],
   ['1.4', RELEASE_11],
+  ['2.0', ENGINE_12],
 ])('a script that uses the library of %s prints its released output', SLOW, async (_, folder) => {
   const cwd = mkdtempSync(join(tmpdir(), 'synod-released-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));

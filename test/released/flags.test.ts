@@ -19,7 +19,7 @@ it.each(['cli.txt', 'engine-4/help.txt'])('the help still lists every flag of %s
   expect(flags.filter(([owner, flag]) => !helpText(owner).includes(`\n  ${flag} `))).toEqual([]);
 });
 
-it.each([5, 6, 7, 8, 9, 10, '10/release', 11, '11/release'])(
+it.each([5, 6, 7, 8, 9, 10, '10/release', 11, '11/release', 12])(
   'every command of engine %s keeps its arguments, flags and choices',
   (engine) => {
     const pages = readFileSync(join(import.meta.dirname, `engine-${engine}/help.txt`), 'utf8')

@@ -6,10 +6,21 @@ import { replay } from '#cluster/inline/replay.ts';
 import { isJsonOfKind, parseRunFile } from '#cluster/run-file/run-file.ts';
 import { expectSentencesRead } from '../support/protocols/stored-sentences.ts';
 import { SLOW } from '../support/tiers.ts';
-import { ENGINE_4, ENGINE_5, ENGINE_6, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10, ENGINE_11, FILES } from './released.ts';
+import {
+  ENGINE_4,
+  ENGINE_5,
+  ENGINE_6,
+  ENGINE_7,
+  ENGINE_8,
+  ENGINE_9,
+  ENGINE_10,
+  ENGINE_11,
+  ENGINE_12,
+  FILES,
+} from './released.ts';
 
 it.each(
-  [FILES, ENGINE_4, ENGINE_5, ENGINE_6, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10, ENGINE_11].map(
+  [FILES, ENGINE_4, ENGINE_5, ENGINE_6, ENGINE_7, ENGINE_8, ENGINE_9, ENGINE_10, ENGINE_11, ENGINE_12].map(
     (folder, at) => [at + 3, folder] as const,
   ),
 )('the notes and redirects of engine %i are all read', SLOW, (_, folder) => {

@@ -18,6 +18,7 @@ export const RELEASE_10 = join(ENGINE_10, 'release');
 export const ENGINE_11 = join(root, 'test', 'released', 'engine-11');
 /** What the packaged 1.4.0 saved. */
 export const RELEASE_11 = join(ENGINE_11, 'release');
+export const ENGINE_12 = join(root, 'test', 'released', 'engine-12');
 export const LIBRARY = join(root, 'test', 'released', 'library');
 
 /** Returns the names of the files with this suffix, without the suffix. */
@@ -45,8 +46,12 @@ export function correctVoters(name: string, chosen: unknown): void {
 }
 
 /** Removes from a summary the sentences that are only shown, and so may change. */
-export function withoutWording({ warnings: _warnings, steps, ...rest }) {
-  return { ...rest, ...(steps && { steps: steps.map(({ outcome: _outcome, ...step }) => step) }) };
+export function withoutWording({ warnings: _warnings, steps, conclusion, ...rest }) {
+  return {
+    ...rest,
+    ...(steps && { steps: steps.map(({ outcome: _outcome, ...step }) => step) }),
+    ...(conclusion && { conclusion: { state: conclusion.state, failure: conclusion.failure } }),
+  };
 }
 
 export interface CliResult {

@@ -16,6 +16,7 @@ import {
   ENGINE_9,
   ENGINE_10,
   ENGINE_11,
+  ENGINE_12,
   FILES,
   jsonLines,
   readJson,
@@ -42,7 +43,7 @@ interface Summary {
 }
 
 const FINDING = join(ENGINE_6, 'finding');
-const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10, ENGINE_11, RELEASE_11];
+const SINCE_9 = [ENGINE_9, TRACES_9, ENGINE_10, RELEASE_10, ENGINE_11, RELEASE_11, ENGINE_12];
 const runs = [FILES, ENGINE_4, ENGINE_5, ENGINE_6, FINDING, ENGINE_7, ENGINE_8, ...SINCE_9].flatMap((folder) =>
   filesEnding('.synod', folder)
     .filter((name) => SINCE_9.includes(folder) || !/-restored$|^comparison-|^solution$/.test(name))
@@ -68,6 +69,7 @@ const SOME = [
   'died',
   'cut-steps',
   'slow-network',
+  'late-save',
 ];
 /** A program's servers are processes, not threads. */
 const PROGRAMS = ['lock-step', 'labels', 'labels-broken', 'term-falls', 'program-trace', 'flexible', 'throws'];

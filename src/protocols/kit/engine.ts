@@ -8,7 +8,7 @@
 export const ENGINE_VERSION = 12;
 
 /** The latest released engine version. Events can change only in a later one, which is called open. */
-export const ENGINE_PINNED = 11;
+export const ENGINE_PINNED = 12;
 
 /** The oldest engine version whose runs must replay exactly. Later settings and faults are absent from its runs. */
 export const ENGINE_FIRST_KEPT = 3;

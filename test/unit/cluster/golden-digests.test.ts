@@ -344,6 +344,62 @@ const golden: { readonly [engine: number]: Readonly<Record<string, string>> } = 
     'paxos, final votes': 'bc35b3ada65e73ac',
     'paxos, changing votes': '06008490ef0eeeed',
   },
+  12: {
+    'network classroom': 'd1b6403a1b239071',
+    'network lan': '31dafe1236f3367e',
+    'network wan': '6534b3fdec9eb680',
+    'network terrible': '3c06267a29d5f786',
+    'every command': 'dfa27611110a5acb',
+    'every command of a log': 'e251c1255d781702',
+    'multipaxos, network classroom': 'aaa4526b0e5dc09f',
+    'multipaxos, network lan': 'e13f0db224404e5d',
+    'multipaxos, network wan': 'a118e304376f421b',
+    'multipaxos, network terrible': '17e85f314deae8b9',
+    'raft, network classroom': '6d7342cd834d1e8b',
+    'raft, network lan': 'b10eb38d5c04b821',
+    'raft, network wan': 'c6515ccc3dcb3420',
+    'raft, network terrible': '635e9b56513227a5',
+    'zab, network classroom': '598c623a894e8826',
+    'zab, network lan': '4363215394e7b02b',
+    'zab, network wan': '152893a5654b2269',
+    'zab, network terrible': 'bc552149c5ccc565',
+    'twophase, network classroom': 'ac4f8a20e077ab23',
+    'twophase, network lan': '68881ff02141f06b',
+    'twophase, network wan': '31e50835feff4eeb',
+    'twophase, network terrible': '006468c7f0a610b0',
+    'multipaxos, every command': '0c168f75bf4c5361',
+    'raft, every command': '0c3c6668d2186017',
+    'zab, every command': 'e08c1db534faac9d',
+    'multipaxos, regions': 'f8009f0d131a4a39',
+    'raft, regions': 'cf558118789a0af2',
+    'zab, regions': 'd532092413cd4687',
+    'raft, given': '4861069875b10d8e',
+    'multipaxos, tcp': 'c98963c0a9a9539d',
+    'raft, tcp': '5defb0f8fa47f051',
+    'zab, tcp': 'f30415e5ccfcd5d5',
+    'raft, pipelining': 'e46c134ef047e606',
+    'like etcd': 'eca5555d357f330c',
+    'like zookeeper': '79e7e7a89fb12c2a',
+    'paxos, given': '3e0ec61948dcdb84',
+    'paxos, trace': '4be69d3ffac3f850',
+    'raft, trace': '5231ad54d284e9bb',
+    'multipaxos, steps of a log': '655a9271305515ca',
+    'multipaxos, steps of a log over TCP': 'e3eb0d9b59ed246b',
+    'raft, steps of a log': 'bc1fb5a5f3357876',
+    'raft, steps of a log over TCP': '2da460bb475b5590',
+    'zab, steps of a log': '2f397569bbaacc14',
+    'zab, steps of a log over TCP': '8d74d99adc8ee5c0',
+    'raft, steps that cut': 'b8570dd6fd3096ba',
+    'raft, steps that cut over TCP': 'd7ff1e782b490307',
+    'paxos, demo client and a lossy member': '9b1461890243401c',
+    'paxos, adaptive timeout': 'f42be191c2205a38',
+    'paxos, every island at a steady pace': '4a0ebd375031426e',
+    'paxos, final votes': 'bc35b3ada65e73ac',
+    'paxos, changing votes': '06008490ef0eeeed',
+    'paxos, patient rivals': '20bfe3cb0e549c58',
+    'paxos, crash before a save': '1c9f3266e1aca0b4',
+    'raft, joining at once': '17ef6d33a33bbfc2',
+  },
 };
 
 /** Every kind of command, and every fault with settings that make it take effect. */
@@ -456,6 +512,7 @@ function runsOf(engine: number): Runs {
     ...(engine >= 9 && sinceEngine9(engine)),
     ...(engine >= 10 && sinceEngine10(engine)),
     ...(engine >= 11 && sinceEngine11(engine)),
+    ...(engine >= 12 && sinceEngine12(engine)),
   };
 }
 
@@ -605,6 +662,30 @@ client: { interval: 1 s, steady: true, everyIsland: true }
 commands: [{ at: 1 s, type: partition, groups: [[n1], [n2, n3]] }]`,
     'paxos, final votes': `protocol: paxos\nmutant: one-phase-final-votes\n${rivals}`,
     'paxos, changing votes': `protocol: paxos\nmutant: one-phase-changing-votes\n${rivals}`,
+  });
+}
+
+/** Patient rivals, a crash before a save and a server that joins at once, which came with engine 12. */
+function sinceEngine12(engine: number): Runs {
+  const steps = JSON.stringify([
+    'n1 prepares 1 for red with n1, n2',
+    'n2 will crash before its next save',
+    'n1 sends accept to n1, n2',
+    'n2 restarts',
+  ]);
+  return runsOfScenarios(engine, {
+    'paxos, patient rivals': `protocol: paxos
+network: { latency: 200-400 ms }
+config: { retryAfter: 200 ms }
+commands:
+  - { at: 0 s, type: propose, node: n1, value: red, slot: 1 }
+  - { at: 0 s, type: propose, node: n2, value: green, slot: 1 }
+  - { at: 0 s, type: propose, node: n3, value: blue, slot: 1 }`,
+    'paxos, crash before a save': `protocol: paxos\ntrace: ${steps}`,
+    'raft, joining at once': `protocol: raft
+network: lan
+config: { joining: at-once, electionMin: 400 ms, electionMax: 800 ms, heartbeat: 100 ms }
+commands: [{ at: 3 s, type: add, node: n4 }]`,
   });
 }
 

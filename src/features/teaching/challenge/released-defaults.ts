@@ -4,7 +4,7 @@
  */
 import type { ClientSettings } from '#cluster/client/client-settings.ts';
 import type { NetworkSettings } from '#cluster/network/settings.ts';
-import { ENGINE_5_DEFAULTS, type ProtocolDefaults } from '#protocols/released-defaults.ts';
+import { ENGINE_5_DEFAULTS, ENGINE_12_DEFAULTS, type ProtocolDefaults } from '#protocols/released-defaults.ts';
 
 export interface ReleasedDefaults {
   readonly protocols: { readonly [name: string]: ProtocolDefaults };
@@ -43,4 +43,5 @@ export const releasedDefaults: { readonly [engine: number]: ReleasedDefaults } =
   9: SINCE_5,
   10: SINCE_5,
   11: SINCE_5,
+  12: { ...SINCE_5, protocols: ENGINE_12_DEFAULTS },
 };
