@@ -79,11 +79,12 @@ const cardLines = computed(() => {
   const held = card.roles === '' ? [] : rolesOf(run.world!, card.node);
   const roles = Object.entries(run.face.roles).filter(([role]) => held.includes(role));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
-  const duties = isClient(card.node) ? '' : roles.map(([, { duty }]) => duty).join(', ');
+  const duties = isClient(card.node)
+    ? []
+    : roles.flatMap(([, { duty, isDutyInStatus }]) => (isDutyInStatus ? [] : duty));
   return {
     title: [nameOf(card.node), named].filter((text) => text !== '').join(' · '),
-    // A status may begin with the duty, and say more: `follows n5`.
-    lines: [card.status.startsWith(duties) ? '' : duties, ...lines].filter((text) => text !== ''),
+    lines: [duties.join(', '), ...lines].filter((text) => text !== ''),
   };
 });
 

@@ -105,7 +105,7 @@ export const programFace: Face = {
   roles: {
     leader: { letter: 'L', duty: 'leads', meaning: 'Leader, as the program reports.' },
     candidate: { letter: 'C', duty: 'wants to lead', meaning: 'Candidate, as the program reports.' },
-    follower: { letter: 'F', duty: 'follows', meaning: 'Follower, as the program reports.' },
+    follower: { letter: 'F', duty: 'follows', isDutyInStatus: true, meaning: 'Follower, as the program reports.' },
   },
   rolesAt: () => [],
   costs: {

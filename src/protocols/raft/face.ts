@@ -230,6 +230,7 @@ export const raftFace: Face = {
     leader: {
       letter: 'L',
       duty: 'leads',
+      isDutyInStatus: true,
       meaning: 'Leader: handles client requests, and copies its log to all others.',
     },
     candidate: {
@@ -240,6 +241,7 @@ export const raftFace: Face = {
     follower: {
       letter: 'F',
       duty: 'follows',
+      isDutyInStatus: true,
       meaning: 'Follower: appends the leader’s entries, and votes in elections.',
     },
     learner: {

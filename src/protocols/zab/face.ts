@@ -168,11 +168,13 @@ export const zabFace: Face = {
     leading: {
       letter: 'L',
       duty: 'leads',
+      isDutyInStatus: true,
       meaning: 'Leading: handles client requests, and proposes them in its epoch.',
     },
     following: {
       letter: 'F',
       duty: 'follows',
+      isDutyInStatus: true,
       meaning: 'Following: adopts its leader’s history, and logs the leader’s proposals.',
     },
     observing: {
@@ -183,6 +185,7 @@ export const zabFace: Face = {
     looking: {
       letter: '?',
       duty: 'looks for a leader',
+      isDutyInStatus: true,
       meaning: 'Looking: votes for the server with the latest history that it has heard of.',
     },
   },

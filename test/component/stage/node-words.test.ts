@@ -26,6 +26,20 @@ async function split(groups: number[][]): Promise<TestScene> {
   return on;
 }
 
+it('a value that is spelled like a slot or a role does not pass for that slot or role', async () => {
+  const { run } = await scene({ us: 1000 });
+  const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);
+  const card = { ...plain, disc: { ...plain.disc, rank: '1.1' }, mainRole: 'acceptor', showsRoles: true };
+  const parts = (fields: object) =>
+    looks.map((look) => {
+      const { disc, tags } = figureOf({ ...card, ...fields }, look);
+      return [disc.lines.map(({ kind }) => kind), tags.map(({ text }) => text)];
+    });
+  const elsewhere = { otherSlot: 'slot 4', frozen: true };
+  expect(parts({ ...elsewhere, unsaved: 'slot 4' })).toEqual(parts({ ...elsewhere, unsaved: 'slot 5' }));
+  expect(parts({ unsaved: 'acceptor' })).toEqual(parts({ unsaved: 'accepter' }));
+});
+
 it('no word or number on a node is cut, at any size', async () => {
   const { run } = await scene({ us: 1000 });
   const plain = cardOf(run.world!, run.world!.nodes.get(1)!, FOCUS);

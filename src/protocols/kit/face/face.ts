@@ -32,6 +32,8 @@ export interface RoleWords {
   readonly letter: string;
   /** The role's job, as a verb phrase: `votes`. */
   readonly duty: string;
+  /** Whether the status of a server in this role tells its duty, and more: `follows n5`. @default false */
+  readonly isDutyInStatus?: boolean;
   readonly meaning: string;
 }
 

@@ -19,6 +19,13 @@ interface Line {
   readonly tone: Tone;
 }
 
+interface Plate {
+  readonly lines: readonly Line[];
+  /** Whether a line names the slot of the node's rank or vote, where that is not the slot in focus. */
+  readonly hasOtherSlot?: boolean;
+  readonly hasRoles?: boolean;
+}
+
 /** A few words on the rim. The point is their middle, in px from the disc's centre. */
 type Tag = Line & Point;
 
@@ -28,17 +35,16 @@ type Remark = readonly [tone: Tone, ...wordings: string[]];
 export function figureOf(card: NodeCard, look: NodeLook, room: TagPlaces = widestPlaces(card.node, look)) {
   // A client takes the plate's place.
   if (card.asker !== undefined) look = { ...look, plateWidth: 0 };
-  const lines = linesOf(card, look);
-  const said = lines.map(({ text }) => text).join(' ');
+  const { lines, hasOtherSlot = false, hasRoles = false } = plateOf(card, look);
   // Without its slot beside it, a promise would pass for one of the slot in focus.
-  const own = discText(card, look, card.disc.state !== 'neutral' || said.includes(card.otherSlot));
+  const own = discText(card, look, card.disc.state !== 'neutral' || card.otherSlot === '' || hasOtherSlot);
   // Below a small disc, there is room for its value or for its long name. The disc still bears the initials.
   const text = hasValueTag(card, look) ? { ...own, alias: '' } : own;
   return {
     disc: text,
     lines,
     ribbon: ribbonOn(card, look),
-    tags: tagsOf(card, look, text, said, room),
+    tags: tagsOf(card, look, text, hasRoles, room),
   };
 }
 
@@ -58,25 +64,30 @@ function hasRibbon({ ribbon, counts }: NodeCard, { square, radius }: NodeLook): 
   return ribbon.length > 0 && square > 0 && (counts || radius >= WORD_RADIUS_MIN);
 }
 
-function linesOf(card: NodeCard, look: NodeLook): readonly Line[] {
+function plateOf(card: NodeCard, look: NodeLook): Plate {
   const { width, height } = plateSize(look, card.node);
-  if (width === 0) return [];
-  if (look.isBare) return card.showsRoles ? [{ text: card.mainRole || card.roles, tone: 'quiet' }] : [];
+  if (width === 0) return { lines: [] };
+  if (look.isBare) return { lines: card.showsRoles ? [{ text: card.mainRole || card.roles, tone: 'quiet' }] : [] };
   const fitsAs = (tone: Tone) => (text: string) => widthOf(text, look.fontSize, tone !== 'quiet') <= width;
   const short = (value: string): string => fittedValue(value, card.values ?? '', fitsAs('strong'));
-  const remarks = remarksOf(card, look, short).filter(([, text]) => text);
+  const otherSlot = otherSlotRemark(card, look, short);
+  const remarks = remarksOf(card, look, short, otherSlot).filter(([, text]) => text);
   // Small plates leave the roles to the line under the stage.
   const roles = card.showsRoles && hasRoomForRoles(look) ? wrapped(card.roles, fitsAs('quiet'))! : [];
   // A value that the node gave up or disputes matters more than its roles.
   const reserved = card.instead || card.rival ? 0 : roles.length;
   const lines: Line[] = [];
   const free = (): number => height / look.lineHeight - lines.length;
-  for (const [tone, ...wordings] of remarks) {
+  let hasOtherSlot = false;
+  for (const remark of remarks) {
+    const [tone, ...wordings] = remark;
     const room = free() - (lines.length === 0 || tone === 'warn' ? 0 : reserved);
     const texts = wordings.map((text) => wrapped(text, fitsAs(tone))).find((one) => one !== null && one.length <= room);
     lines.push(...(texts ?? []).map((text) => ({ text, tone })));
+    hasOtherSlot ||= remark === otherSlot && texts != null;
   }
-  return roles.length > free() ? lines : [...roles.map((text): Line => ({ text, tone: 'quiet' })), ...lines];
+  const above = roles.length > free() ? [] : roles.map((text): Line => ({ text, tone: 'quiet' }));
+  return { lines: [...above, ...lines], hasOtherSlot, hasRoles: above.length > 0 };
 }
 
 export function hasRoomForRoles({ form, isBare, plateWidth }: NodeLook): boolean {
@@ -92,16 +103,26 @@ const hasValueTag = ({ disc, counts }: NodeCard, { radius }: NodeLook): boolean 
 /** Whether the disc shows a value as learned that no quorum has voted for. */
 const isMistaken = ({ mistaken, disc }: NodeCard): boolean => mistaken && disc.hasTick;
 
+/** Two lines have no room for both a value and another slot in full. */
+const isTight = ({ otherSlot, proposal, otherVote }: NodeCard, { form }: NodeLook): boolean =>
+  form === 'small' && otherSlot !== '' && proposal + otherVote !== '';
+
+/** A vote in another slot is told only together with that slot. */
+function otherSlotRemark(card: NodeCard, look: NodeLook, short: (value: string) => string): Remark {
+  const { otherSlot, otherVote, proposal, disc } = card;
+  const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
+  if (isTight(card, look) || (otherVote === '' && !(isBusy && otherSlot))) return ['quiet', ''];
+  const vote = otherVote === '' ? [] : [`${card.voteVerb} ${short(otherVote)} in ${otherSlot}`];
+  return ['quiet', ...vote, ...inOtherSlot(card, otherSlot)];
+}
+
 /** Returns what a plate has to say about its node, most important first. */
-function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => string): Remark[] {
+function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => string, otherSlot: Remark): Remark[] {
   const { proposal, instead, rival, disc } = card;
   const state: Remark = ['strong', !card.up && !card.starting ? 'down' : card.frozen ? 'frozen' : ''];
   if (isClient(card.node)) return [state, ['quiet', ...card.exchange.split('\n')]];
   const about = (tone: Tone, verb: string, value: string): Remark => [tone, value && `${verb} ${short(value)}`];
   const counts = card.tally === '' ? [] : [card.tally];
-  // Two lines have no room for both a value and another slot in full.
-  const isTight = look.form === 'small' && card.otherSlot !== '' && proposal + card.otherVote !== '';
-  const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
   return [
     state,
     ['warn', card.diskBrief],
@@ -110,17 +131,10 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
     ['danger', rival === '' && isMistaken(card) ? 'no quorum' : ''],
     about('warn', 'unsaved:', card.unsaved),
     ['strong', card.memberStatus],
-    isTight
+    isTight(card, look)
       ? elsewhere(card, (words) => widthOf(words, look.fontSize, true) <= look.plateWidth)
       : about('proposal', card.isUnsettled ? card.wantVerb : 'proposes', instead || proposal),
-    // A vote in another slot is told only together with that slot.
-    card.otherVote === '' || isTight
-      ? ['quiet', ...(isBusy && card.otherSlot && !isTight ? inOtherSlot(card, card.otherSlot) : [''])]
-      : [
-          'quiet',
-          `${card.voteVerb} ${short(card.otherVote)} in ${card.otherSlot}`,
-          ...inOtherSlot(card, card.otherSlot),
-        ],
+    otherSlot,
     ['quiet', instead && `instead of ${short(proposal)}`, `not ${short(proposal)}`],
     ['quiet', ...asidesOf(disc)],
     ['quiet', proposal && card.proposalText, card.proposalBrief, ...(card.isProposalTallied ? counts : [])],
@@ -132,9 +146,9 @@ function remarksOf(card: NodeCard, look: NodeLook, short: (value: string) => str
 
 /**
  * Returns the tags below and above a disc, for what neither it nor its plate has room for.
- * @param said the text of its plate
+ * @param hasRoles whether its plate names its roles
  */
-function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, { foot, second }: TagPlaces): Tag[] {
+function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, hasRoles: boolean, { foot, second }: TagPlaces): Tag[] {
   const radius = reachOf(card.node, look.radius);
   const isSmallest = radius < TAG.radiusMin;
   const footWidth = isSmallest ? smallTagWidth(radius) : 2 * radius + (radius >= WORD_RADIUS_MIN ? 56 : 16);
@@ -152,7 +166,7 @@ function tagsOf(card: NodeCard, look: NodeLook, text: DiscText, said: string, { 
   }
   // A role that would cover a neighbour is left to the line under the stage.
   const { mainRole } = card;
-  const isRoleDue = hasFoot && tags.length === 0 && !look.isBare && !said.includes(mainRole);
+  const isRoleDue = hasFoot && tags.length === 0 && !look.isBare && mainRole !== '' && !hasRoles;
   const fitsRole = widthOf(mainRole, SIZE_MIN, true) + 6 <= Math.min(foot?.width ?? 0, 2 * radius + 35);
   return isRoleDue && fitsRole ? [{ text: mainRole, tone: 'quiet', x: 0, y: foot!.y }] : tags;
 }

@@ -48,7 +48,6 @@ export function drawRows(table: RowsTable, top = 0): RowsLayers {
         'data-rank': cell.rank || undefined,
         'data-outlined': cell.isOutlined ? '' : undefined,
         'data-repeat': cell.isRepeat ? '' : undefined,
-        'data-full': text.text.includes(cell.label) ? undefined : cell.label,
       };
       const draw = (): string => element('g', data, drawCell(cell, text, width - GAP, height - gap));
       return [[`rows cell ${node} ${place}`, JSON.stringify([data, cell, text, width, height]), draw]];
