@@ -33,14 +33,15 @@ export function* gradeAnswer(setup: ChallengeSetup, text: string, name: string):
     (outcome === 'unfinished' || outcome === 'failed') && (yield* shortDelivery(setup, answer, played)),
     (outcome === 'unfinished' || outcome === 'failed') && otherCase(answer, setup),
     ...answer.warnings,
-  ];
+  ].flatMap((note) => note || []);
   const moves = outcome === 'solved' ? judge.verdict.moves : null;
   const { gap } = judge.verdict;
   const grade = {
     outcome,
     moves,
     branch: null,
-    reason: notes.filter(Boolean).join('; '),
+    reason: notes.join('; '),
+    notes,
     ...(gap && obstacle === null && { gap }),
   };
   return withWarnings(grade, [...(judge.verdict.warnings ?? []), ...answer.warnings]);

@@ -98,5 +98,6 @@ function hasOtherGoal({ header }: ChallengeSetup, { challenge }: RunHeader): boo
 }
 
 function noted(grade: Grade, note: string): Grade {
-  return grade.outcome === 'solved' ? withWarnings(grade, [note]) : { ...grade, reason: `${note}; ${grade.reason}` };
+  if (grade.outcome === 'solved') return withWarnings(grade, [note]);
+  return { ...grade, reason: `${note}; ${grade.reason}`, notes: [note, ...(grade.notes ?? [grade.reason])] };
 }

@@ -33,6 +33,8 @@ export interface Grade {
   readonly branch: string | null;
   /** Why the run is not a solution, or what was left unchecked. */
   readonly reason: string;
+  /** The parts that `reason` joins. @default `reason` alone */
+  readonly notes?: readonly string[];
   /** Remarks that do not change the outcome. @default none */
   readonly warnings?: readonly string[];
   /** Set if a part of the run got no verdict, so that the grade may be too low. */

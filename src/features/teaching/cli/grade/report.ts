@@ -22,9 +22,9 @@ function gradeWarnings({ gap, warnings = [] }: Grade): readonly string[] {
 
 /** A solution's reason has its warnings too, so that a saved table of grades shows them. */
 function reasonOf(grade: Grade): string {
-  const { outcome, reason, gap } = grade;
+  const { outcome, reason, notes = [reason], gap } = grade;
   const remarks = outcome === 'solved' ? gradeWarnings(grade) : gap ? [gap.text] : [];
-  const unmentioned = remarks.filter((warning) => !reason.includes(warning));
+  const unmentioned = remarks.filter((warning) => !notes.includes(warning));
   return [reason, ...unmentioned].filter(Boolean).join('; ');
 }
 
