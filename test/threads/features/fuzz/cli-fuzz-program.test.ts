@@ -57,7 +57,7 @@ test('invalid output is mentioned even if every check passes', SLOW, async () =>
   });
 });
 
-test('a wall-clock program is refused', SLOW, async () => {
+test('a wall-clock program is refused', async () => {
   const reply = JSON.stringify({ src: 'n1', dest: 'c0', body: { type: 'init_ok', in_reply_to: 1 } });
   writeFileSync(join(cwd, 'wall.mjs'), `process.stdin.on('data', () => console.log('${reply}'));`);
   expect(await run('fuzz', 'wall.mjs')).toMatchObject({ code: 2, errors: expect.stringContaining('cannot be fuzzed') });

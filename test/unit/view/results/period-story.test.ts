@@ -215,7 +215,7 @@ describe('one thing is said one way', () => {
     'nodes: 5\nclient: { enabled: false }\ncommands:\n  - { at: 1 s, type: partition, groups: [[n1, n2], [n3, n4, n5]] }';
   const kiwi = (node: string) => `\n  - { at: 2 s, type: propose, node: ${node}, value: kiwi }`;
 
-  it('equal values are counted', () => {
+  it('waiting requests for the same value are told as one count', () => {
     expect(told('paxos', `until: 20 s\n${ALONE}${kiwi('n1')}${kiwi('n2')}`).story).toContain(
       '2 requests for kiwi have waited',
     );
