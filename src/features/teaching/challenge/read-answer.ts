@@ -158,6 +158,8 @@ function skippedText(rows: readonly string[], prose: readonly number[]): string 
   return `skipped as prose: ${prose.length === 1 ? 'line' : 'lines'} ${named.join(', ')}`;
 }
 
+export const ignoredText = (field: string): string => `"${field}" is not as in the challenge, and was ignored`;
+
 /** Reads a scenario's moves as if they stood in the challenge's file, and warns of a set-up of its own. */
 function fromScenario(setup: ChallengeSetup, text: string, name: string): ChallengeAnswer {
   const { header, stated } = setup;
@@ -179,9 +181,7 @@ function fromScenario(setup: ChallengeSetup, text: string, name: string): Challe
       isCopy: 'challenge' in answer,
       isSaved,
       warnings: [
-        ...[...new Set([...ignoredFields(setup, answer), ...differing])].map(
-          (field) => `"${field}" is not as in the challenge, and was ignored`,
-        ),
+        ...[...new Set([...ignoredFields(setup, answer), ...differing])].map(ignoredText),
         ...aboutSteps.map((remark) => remark.text),
       ],
     };

@@ -65,6 +65,13 @@ describe('a saved scenario', () => {
     expect(warnings).toContain(`"${field}" is not as in the challenge, and was ignored`);
   });
 
+  test('a step for a node that only its own set-up has is refused with the ignored field', () => {
+    const own = { synod: 1, title: raft.title, protocol: 'raft', nodes: ['A', 'B', 'C', 'D', 'E'] };
+    expect(() => graded(raft, JSON.stringify({ ...own, trace: ['B is elected by C, D'] }))).toThrow(
+      /"nodes" is not as in the challenge, and was ignored; .*"D" is not a node/,
+    );
+  });
+
   test('neither it nor a copy of the challenge is said to lack a move that it has', () => {
     const setup = homework({}, { moves: ['crash'] });
     const copy = { ...LATE_ACCEPT, commands: [...LATE_ACCEPT.commands, { at: '29 s', type: 'crash', node: 'n1' }] };
