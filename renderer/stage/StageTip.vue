@@ -7,7 +7,7 @@ import { shortened } from '#util/graphemes.ts';
 import { rolesOf } from '#view/model/voters.ts';
 import { fateOf } from '#view/model/words.ts';
 import { useRun } from '../stores/run.ts';
-import { proposalSentence, rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
+import { otherSlotText, proposalSentence, rowTexts, type NodeCard } from '#view/stage/nodes/cards.ts';
 import type { NodePlace } from '#view/stage/layout/layout.ts';
 import { directionTexts } from '#view/model/network/links.ts';
 import { arrivalText, packetText, packetTitle, rankText } from './packets/packet-text.ts';
@@ -79,9 +79,10 @@ const cardLines = computed(() => {
   const held = card.roles === '' ? [] : rolesOf(run.world!, card.node);
   const roles = Object.entries(run.face.roles).filter(([role]) => held.includes(role));
   const named = isClient(card.node) ? 'client' : roles.map(([role]) => role).join(', ');
-  const duties = isClient(card.node)
-    ? []
-    : roles.flatMap(([, { duty, isDutyInStatus }]) => (isDutyInStatus ? [] : duty));
+  const duties =
+    isClient(card.node) || !card.up
+      ? []
+      : roles.flatMap(([, { duty, isDutyInStatus }]) => (isDutyInStatus ? [] : duty));
   return {
     title: [nameOf(card.node), named].filter((text) => text !== '').join(' · '),
     lines: [duties.join(', '), ...lines].filter((text) => text !== ''),
@@ -102,7 +103,7 @@ function serverLines(card: NodeCard): string[] {
     card.leaving,
     proposalSentence(card),
     card.proposalText,
-    card.otherSlot && `busy with ${card.otherSlot}`,
+    otherSlotText(card),
     card.lag,
     ...rowTexts(card, true),
     card.chosen === '' ? '' : `${card.mistaken ? 'wrongly believes' : 'knows'} that “${value}” is ${fate}`,

@@ -181,6 +181,16 @@ describe('links', () => {
     expect(one('.tip').textContent.match(/follows/g)).toHaveLength(1);
   });
 
+  it('the tooltip of a crashed node says what it did last, and nothing that it does', async () => {
+    const made = await stage();
+    await made.run.command({ type: 'crash', node: 1 });
+    await play(made, 20_000_000);
+    node(1).focus();
+    await advanceClock(600);
+    expect(one('.tip').textContent).toMatch(/was last busy with instance \d/);
+    expect(one('.tip').textContent).not.toContain('proposes values');
+  });
+
   it('a link shows its faults in a tooltip', async () => {
     const made = await stage();
     await made.run.command({ type: 'link', from: 1, to: 2, settings: { loss: { probability: 0.5 } } });

@@ -198,6 +198,9 @@ export function withValues(cards: readonly NodeCard[], earlier = ''): readonly N
   return all.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
+export const otherSlotText = ({ up, otherSlot }: NodeCard): string =>
+  otherSlot && `${up ? 'busy' : 'was last busy'} with ${otherSlot}`;
+
 /** Returns the slot that a node is busy with. A node that is cut off may be stuck before the slot in focus. */
 function ownSlot(face: Face, { view }: NodeWorld, focused: SlotView | undefined): SlotView | undefined {
   if (focused !== undefined && face.trying(focused) !== null) return focused;
@@ -336,7 +339,7 @@ function accessibleName(world: World, card: Omit<NodeCard, 'name'>, holds: strin
     card.asker ? `client ${card.asker.name} ${card.asker.text}` : '',
     proposalSentence(card),
     card.proposalText,
-    card.otherSlot && `busy with ${card.otherSlot}`,
+    otherSlotText(card),
     card.otherVote && `${card.voteVerb} ${card.otherVote} there`,
     ...(card.chosen === ''
       ? []
