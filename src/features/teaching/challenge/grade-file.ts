@@ -10,7 +10,7 @@ import { Refusal } from '#util/refusal.ts';
 import { gradeAnswer } from './grade-answer.ts';
 import { Grader, rejected } from './grade.ts';
 import { ownSetupOf } from './own-setup.ts';
-import { ignoredText, isScenarioText, UnreadLine } from './read-answer.ts';
+import { isScenarioText, UnreadLine } from './read-answer.ts';
 import { setupDifference, type ChallengeSetup } from './setup.ts';
 import { withWarnings, type Grade } from './verdict.ts';
 
@@ -88,10 +88,8 @@ function* gradeScenario(setup: TitledSetup, text: string, name: string): Generat
     if (own.header.challenge !== undefined) return noted(grade, 'this is the challenge’s own file, without a move');
     return own.isSaved ? noted(grade, 'this scenario was saved from a branch without a move') : grade;
   } catch (error) {
-    if (!(error instanceof Refusal) || !isForeign) throw error;
-    if (other !== null) return rejected('other-setup', other);
-    // A step that fits the file's own set-up may not fit the challenge's.
-    throw new Refusal([...own.differing.map(ignoredText), error.message].join('; '));
+    if (error instanceof Refusal && other !== null && isForeign) return rejected('other-setup', other);
+    throw error;
   }
 }
 

@@ -198,7 +198,7 @@ export function withValues(cards: readonly NodeCard[], earlier = ''): readonly N
   return all.size < 2 ? cards : cards.map((card) => ({ ...card, values }));
 }
 
-export const otherSlotText = ({ up, otherSlot }: NodeCard): string =>
+export const otherSlotText = ({ up, otherSlot }: Pick<NodeCard, 'up' | 'otherSlot'>): string =>
   otherSlot && `${up ? 'busy' : 'was last busy'} with ${otherSlot}`;
 
 /** Returns the slot that a node is busy with. A node that is cut off may be stuck before the slot in focus. */
