@@ -7,10 +7,11 @@ import { stepForPartition } from '#cluster/by-hand/partition-step.ts';
 import { kindOf } from '#cluster/run-file/kind.ts';
 import { namesRole } from '#cluster/script/leader-placeholder.ts';
 import type { ScriptedCommand } from '#cluster/script/scripted.ts';
+import { idOf } from '#protocols/kit/protocol.ts';
 import { VOTERS_FIELD } from '#protocols/roles.ts';
 import { lineText, readHandText, type ReadText } from '#scenario/trace/text.ts';
-import { readScenarioSource, scenarioIn } from '#scenario/parse.ts';
-import { withNodeIds } from '#scenario/names.ts';
+import { readScenarioSource, scenarioIn, type ScenarioSource } from '#scenario/parse.ts';
+import { namesIn, withNodeIds } from '#scenario/names.ts';
 import { Refusal } from '#util/refusal.ts';
 import { closestName } from '#util/spelling.ts';
 import type { SettingsTree } from './engines.ts';
@@ -158,16 +159,18 @@ function skippedText(rows: readonly string[], prose: readonly number[]): string 
   return `skipped as prose: ${prose.length === 1 ? 'line' : 'lines'} ${named.join(', ')}`;
 }
 
-export const ignoredText = (field: string): string => `"${field}" is not as in the challenge, and was ignored`;
+const ignoredText = (field: string): string => `"${field}" is not as in the challenge, and was ignored`;
 
 /** Reads a scenario's moves as if they stood in the challenge's file, and warns of a set-up of its own. */
 function fromScenario(setup: ChallengeSetup, text: string, name: string): ChallengeAnswer {
   const { header, stated } = setup;
   const { differing = [], isSaved = false } = ownSetupOf({ header, stated }, text, name) ?? {};
-  return readScenarioSource(text, name, (source) => {
+  let ignored: readonly string[] = [];
+  const readMoves = (source: ScenarioSource): ChallengeAnswer => {
     const answer = source.given as SettingsTree;
     if (answer.trace === undefined && answer.commands === undefined && !isSaved)
       throw new Refusal(`the scenario has no "${allowsByHand(header) ? 'trace' : 'commands'}"`);
+    ignored = [...new Set([...ignoredFields(setup, answer), ...ignoredNames(setup, answer), ...differing])];
     const read = scenarioIn(source, movesInChallenge(setup, answer));
     const { trace, commands, until, fieldRemarks = [], stepRemarks = [] } = read;
     const aboutSteps = fieldRemarks.filter(
@@ -180,23 +183,39 @@ function fromScenario(setup: ChallengeSetup, text: string, name: string): Challe
       until: trace?.thenRuns === false ? null : Math.min(until ?? Infinity, header.challenge.until),
       isCopy: 'challenge' in answer,
       isSaved,
-      warnings: [
-        ...[...new Set([...ignoredFields(setup, answer), ...differing])].map(ignoredText),
-        ...aboutSteps.map((remark) => remark.text),
-      ],
+      warnings: [...ignored.map(ignoredText), ...aboutSteps.map((remark) => remark.text)],
     };
-  });
+  };
+  try {
+    return readScenarioSource(text, name, readMoves);
+  } catch (error) {
+    if (!(error instanceof Refusal) || ignored.length === 0) throw error;
+    // A step that fits the file's own set-up may not fit the challenge's.
+    throw new Refusal([...ignored.map(ignoredText), error.message].join('; '));
+  }
 }
 
-/** Joins the challenge's cluster and the answer's moves. An answer may name the nodes if the challenge does not. */
+/** An answer may name the nodes if the challenge does not. */
+function takesNames(header: ChallengeHeader, answer: SettingsTree): boolean {
+  return header.names === undefined && (withNodeIds(answer) as SettingsTree).nodes === header.nodes.length;
+}
+
+/** Returns the field in which the answer gives the nodes names that they do not get, if there is one. */
+function ignoredNames({ header }: ChallengeSetup, answer: SettingsTree): string[] {
+  // Further names may be those of servers that the answer adds.
+  const founders = namesIn(answer)?.slice(0, header.nodes.length);
+  const differs = founders?.some((name, at) => name !== (header.names?.[at] ?? idOf(at + 1)));
+  return differs && !takesNames(header, answer) ? ['names' in answer ? 'names' : 'nodes'] : [];
+}
+
+/** Joins the challenge's cluster and the answer's moves. */
 function movesInChallenge({ header, stated }: ChallengeSetup, answer: SettingsTree): SettingsTree {
   const answerWithIds = withNodeIds(answer) as SettingsTree;
-  const takesNames = header.names === undefined && answerWithIds.nodes === header.nodes.length;
   return {
     synod: 1,
     title: 'Answer',
     ...picked(stated, SCOPE_FIELDS),
-    ...picked(answerWithIds, takesNames ? ['names'] : []),
+    ...picked(answerWithIds, takesNames(header, answer) ? ['names'] : []),
     ...picked(answer, ['trace', 'commands', 'until']),
   };
 }
@@ -205,9 +224,10 @@ function movesInChallenge({ header, stated }: ChallengeSetup, answer: SettingsTr
 function ignoredFields({ header, stated }: ChallengeSetup, answer: SettingsTree): string[] {
   const answerWithIds = withNodeIds(answer) as SettingsTree;
   const inEffect: SettingsTree = { ...header, nodes: header.nodes.length };
+  // Names also give the number of nodes.
+  const own: SettingsTree = { ...answer, nodes: answerWithIds.nodes };
   return ['protocol', 'nodes', 'seed', 'mutant', 'checks', 'given', 'links'].filter(
-    (field) =>
-      field in answerWithIds && ![inEffect, stated].some((challenge) => isEqual(challenge[field], answer[field])),
+    (field) => field in answerWithIds && ![inEffect, stated].some((challenge) => isEqual(challenge[field], own[field])),
   );
 }
 

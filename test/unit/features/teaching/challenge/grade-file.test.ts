@@ -65,11 +65,27 @@ describe('a saved scenario', () => {
     expect(warnings).toContain(`"${field}" is not as in the challenge, and was ignored`);
   });
 
-  test('a step for a node that only its own set-up has is refused with the ignored field', () => {
-    const own = { synod: 1, title: raft.title, protocol: 'raft', nodes: ['A', 'B', 'C', 'D', 'E'] };
-    expect(() => graded(raft, JSON.stringify({ ...own, trace: ['B is elected by C, D'] }))).toThrow(
-      /"nodes" is not as in the challenge, and was ignored; .*"D" is not a node/,
+  const refusedWith = (own: object) => () =>
+    graded(raft, JSON.stringify({ synod: 1, title: raft.title, ...own, trace: ['B is elected by D'] }));
+
+  test.each([
+    ['nodes', 'A B C D E'],
+    ['nodes', 'A B D'],
+    ['names', 'A B D'],
+  ])('a step for a node that only its own %s %s have is refused with that field', (field, names) => {
+    expect(refusedWith({ protocol: 'raft', [field]: names.split(' ') })).toThrow(
+      RegExp(`"${field}" is not as in the challenge, and was ignored; .*"D" is not a node`),
     );
+  });
+
+  test.each(['nodes', 'names'])('the challenge’s own names in %s get no warning', (field) => {
+    const answer = { synod: 1, title: raft.title, protocol: 'raft', [field]: ['A', 'B', 'C'], trace: STEPS };
+    const { outcome, warnings } = graded(raft, JSON.stringify(answer));
+    expect([outcome, warnings]).toEqual(['solved', undefined]);
+  });
+
+  test('a refused step is not blamed on names that are the challenge’s', () => {
+    expect(refusedWith({ protocol: 'raft', names: ['A', 'B', 'C'] })).toThrow(/^answer.*"D" is not a node/);
   });
 
   test('neither it nor a copy of the challenge is said to lack a move that it has', () => {
