@@ -190,17 +190,17 @@ function fromScenario(setup: ChallengeSetup, text: string, name: string): Challe
     return readScenarioSource(text, name, readMoves);
   } catch (error) {
     if (!(error instanceof Refusal) || ignored.length === 0) throw error;
-    // A step that fits the file's own set-up may not fit the challenge's.
+    // An ignored field may be the cause, such as a step for a node that only the student's file declares.
     throw new Refusal([...ignored.map(ignoredText), error.message].join('; '));
   }
 }
 
-/** An answer may name the nodes if the challenge does not. */
+/** Whether grading uses the student's server names: the challenge has none, and the number of servers is the same. */
 function takesNames(header: ChallengeHeader, answer: SettingsTree): boolean {
   return header.names === undefined && (withNodeIds(answer) as SettingsTree).nodes === header.nodes.length;
 }
 
-/** Returns the field in which the answer gives the nodes names that they do not get, if there is one. */
+/** Returns `['names']` or `['nodes']` if that field has server names that grading ignores; otherwise `[]`. */
 function ignoredNames({ header }: ChallengeSetup, answer: SettingsTree): string[] {
   // Further names may be those of servers that the answer adds.
   const founders = namesIn(answer)?.slice(0, header.nodes.length);
@@ -208,7 +208,7 @@ function ignoredNames({ header }: ChallengeSetup, answer: SettingsTree): string[
   return differs && !takesNames(header, answer) ? ['names' in answer ? 'names' : 'nodes'] : [];
 }
 
-/** Joins the challenge's cluster and the answer's moves. */
+/** Returns a scenario with the challenge's set-up, and the student's trace or commands. */
 function movesInChallenge({ header, stated }: ChallengeSetup, answer: SettingsTree): SettingsTree {
   const answerWithIds = withNodeIds(answer) as SettingsTree;
   return {

@@ -32,7 +32,7 @@ export interface RoleWords {
   readonly letter: string;
   /** The role's job, as a verb phrase: `votes`. */
   readonly duty: string;
-  /** Whether the status of a server in this role tells its duty, and more: `follows n5`. @default false */
+  /** Whether a tooltip omits `duty`, because the server's status (`follows n5`) replaces it. @default false */
   readonly isDutyInStatus?: boolean;
   readonly meaning: string;
 }

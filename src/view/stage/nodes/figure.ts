@@ -21,7 +21,7 @@ interface Line {
 
 interface Plate {
   readonly lines: readonly Line[];
-  /** Whether a line names the slot of the node's rank or vote, where that is not the slot in focus. */
+  /** Whether the remark of `otherSlotRemark` found room on the plate. */
   readonly hasOtherSlot?: boolean;
   readonly hasRoles?: boolean;
 }
@@ -103,11 +103,11 @@ const hasValueTag = ({ disc, counts }: NodeCard, { radius }: NodeLook): boolean 
 /** Whether the disc shows a value as learned that no quorum has voted for. */
 const isMistaken = ({ mistaken, disc }: NodeCard): boolean => mistaken && disc.hasTick;
 
-/** Two lines have no room for both a value and another slot in full. */
+/** Whether a small plate must shorten a value and its slot to `red #4`, to fit its two lines. */
 const isTight = ({ otherSlot, proposal, otherVote }: NodeCard, { form }: NodeLook): boolean =>
   form === 'small' && otherSlot !== '' && proposal + otherVote !== '';
 
-/** A vote in another slot is told only together with that slot. */
+/** Returns the remark on a node's work in a slot that is not in focus, such as `in instance 4`. It may be empty. */
 function otherSlotRemark(card: NodeCard, look: NodeLook, short: (value: string) => string): Remark {
   const { otherSlot, otherVote, proposal, disc } = card;
   const isBusy = proposal !== '' || (disc.state === 'neutral' && disc.rank !== '');
