@@ -181,6 +181,14 @@ describe('links', () => {
     expect(one('.tip').textContent.match(/follows/g)).toHaveLength(1);
   });
 
+  it('the tooltip of a server that knows no leader does not say that it follows', async () => {
+    await stage(1000, { protocol: 'raft' });
+    node(1).focus();
+    await advanceClock(600);
+    expect(one('.tip').textContent).toContain('no leader known');
+    expect(one('.tip').textContent).not.toContain('follows');
+  });
+
   it('the tooltip of a crashed node says what it did last, and nothing that it does', async () => {
     const made = await stage();
     await made.run.command({ type: 'crash', node: 1 });
