@@ -176,7 +176,7 @@ describe('in other seeds', SLOW, () => {
     for (const seed of SEEDS) expect(playSeed(experiment, seed).cluster.scheduler.router.overriddenLinks()).toEqual([]);
   });
 
-  it('a run without a leader never has the act, nor those after it', () => {
+  it('if no leader is elected, an act aimed at the leader never runs, and neither do later acts', () => {
     const { periods, events, cluster } = playSeed(varied(leaderDragged().repeat(), 'loss', '100%'), 1);
     expect(eventsOf(events, 'partition')).toEqual([]);
     expect(periods.map((period) => period !== null)).toEqual([true, false, false]);
