@@ -43,9 +43,11 @@ const allowedMoves = computed(() => {
 });
 /** By hand, time passes only while the player waits for a command. */
 const hasLimit = computed(() => props.challenge.until > TRACE_UNTIL && (!isByHand.value || wait.value !== null));
-const goal = computed(
-  () => status.value?.goal ?? props.challenge.goal.map((text) => ({ text, state: 'open' as const, why: '' })),
-);
+const goal = computed(() => {
+  if (status.value === null) return props.challenge.goal.map((text) => ({ text, state: 'open' as const, why: '' }));
+  const { goal: parts, forbidden } = status.value;
+  return parts.map((part, i) => (forbidden[i] === null ? part : { ...part, text: `must not happen: ${forbidden[i]}` }));
+});
 const isSolved = computed(() => status.value?.outcome === 'solved');
 /** A failure's reason says already what was not judged. */
 const warnings = computed(() => (isSolved.value ? (status.value?.warnings ?? []) : []));
@@ -109,7 +111,7 @@ watch(
           <li v-for="(part, i) in goal" :key="i" :class="part.state">
             <ExpectationIcon :of="part" />
             <span>
-              <span class="sr-only">{{ part.state }}: </span>{{ part.text.replace(/^never /i, 'must not happen: ') }}
+              <span class="sr-only">{{ part.state }}: </span>{{ part.text }}
               <span v-if="part.state === 'open' && verdict === null" class="detail">{{ part.why || 'not yet' }}</span>
             </span>
           </li>

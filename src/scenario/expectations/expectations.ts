@@ -54,11 +54,20 @@ export const expectationForms: readonly string[] = [
   'n1, n2 and n3 learn [VALUE] [in instance N]',
 ];
 
+const NEVER = /^never (.+)$/i;
 const TIME = String.raw`(\.?\d[\d., ]*[a-zµ\u03bc]+(?: ?\d[\d.,]* ?[a-z]+)?)`;
+
+const singleSpaced = (text: string): string => text.trim().replace(/\s+/g, ' ');
+
+/** Returns what follows the keyword `never`, as written, or `null` for another form. A node may be called Never. */
+export function readForbidden(given: string, vocabulary: ConditionVocabulary): string | null {
+  const text = singleSpaced(given);
+  return NEVER.test(withIds(text, vocabulary)) ? (NEVER.exec(text)?.[1] ?? null) : null;
+}
 
 /** @throws ConditionError */
 export function readExpectation(given: string, vocabulary: ConditionVocabulary): Expectation {
-  const text = given.trim().replace(/\s+/g, ' ');
+  const text = singleSpaced(given);
   const inner = { ...vocabulary, hasIds: true };
   const { rest, after, within } = readBounds(withIds(text, vocabulary), inner);
   const expectation = { text, subject: readSubject(rest, text, { ...inner, whole: true }), after, within };
@@ -110,7 +119,7 @@ function readBounds(
 }
 
 function readSubject(rest: string, text: string, vocabulary: ConditionVocabulary): ExpectationSubject {
-  const never = /^never (.+)$/i.exec(rest);
+  const never = NEVER.exec(rest);
   if (never !== null) {
     const occurrence = readInner(never[1]!, text, vocabulary);
     return times(occurrence, 0, occurrence.count - 1);

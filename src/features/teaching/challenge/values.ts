@@ -4,7 +4,8 @@ import type { Pattern } from '#cluster/script/patterns.ts';
 import { looksSame } from '#cluster/world/same-text.ts';
 import { protocolNamed } from '#protocols/kits.ts';
 import { readGoal, type Goal } from '#scenario/teaching/challenge.ts';
-import type { Expectation } from '#scenario/expectations/expectations.ts';
+import type { ConditionVocabulary } from '#scenario/expectations/conditions.ts';
+import { readForbidden, type Expectation } from '#scenario/expectations/expectations.ts';
 import { operationFor } from '#cluster/by-hand/plan-step.ts';
 import { sortOf, textOfOperation } from '#protocols/log-service/command.ts';
 import { writeOf } from '#scenario/trace/trace.ts';
@@ -101,11 +102,18 @@ function meantEntry(named: NamedValue, header: ChallengeHeader): string {
   return isWord && writesByHand(header) ? textOfOperation(operationFor(text)) : text;
 }
 
+function vocabularyOf({ protocol, nodes, clients, names }: ChallengeHeader): ConditionVocabulary {
+  return { protocol: protocolNamed(protocol), nodes, clients, ...(names && { names }) };
+}
+
 /** Parses the goal as it is written. @throws ConditionError */
-export function writtenGoals({ protocol, nodes, clients, names, challenge }: ChallengeHeader): Goal[] {
-  return challenge.goal.map((text) =>
-    readGoal(text, { protocol: protocolNamed(protocol), nodes, clients, ...(names && { names }) }),
-  );
+export function writtenGoals(header: ChallengeHeader): Goal[] {
+  return header.challenge.goal.map((text) => readGoal(text, vocabularyOf(header)));
+}
+
+/** Returns, for each part of the goal, the condition that its `never` forbids, or `null`. */
+export function forbiddenConditions(header: ChallengeHeader): (string | null)[] {
+  return header.challenge.goal.map((text) => readForbidden(text, vocabularyOf(header)));
 }
 
 /** Parses the goal, with each value as it was meant. @throws ConditionError */

@@ -57,6 +57,8 @@ export function withWarnings<T extends Grade | ChallengeVerdict>(result: T, warn
 export interface ChallengeStatus extends ChallengeVerdict {
   /** What `synod grade` gives the run if it is saved now. */
   readonly grade: Grade;
+  /** For each part of the goal, the condition that its `never` forbids, or `null`. */
+  readonly forbidden: readonly (string | null)[];
   /** The library may have corrected the par that the run was saved with. */
   readonly par: number;
   /** The number of scripted commands that the library's challenge lacks. They count as moves. */

@@ -5,6 +5,7 @@ import { verdictMomentText } from '#util/format.ts';
 import { Grader, SLICES_PER_TURN } from '../challenge/grade.ts';
 import { challengePlayed, type PlayedChallenge } from '../challenge/library.ts';
 import { isChallenge, type ChallengeHeader } from '../challenge/setup.ts';
+import { forbiddenConditions } from '../challenge/values.ts';
 import type { ChallengeStatus } from '../challenge/verdict.ts';
 import { revealFlaw } from '#protocols/kit/mutants/hidden-flaw.ts';
 import { mutantsOf } from '#protocols/kits.ts';
@@ -58,6 +59,7 @@ export class Challenges {
     const verdict = withNames(header.names, () => grader.verdict!);
     const flaw = verdict.outcome === 'solved' ? revealFlaw(mutantsOf(header.protocol), header.mutant) : undefined;
     const { par } = setup.header.challenge;
-    return { ...verdict, grade, par, added, id, proof, flaw: flaw?.meaning ?? null };
+    const forbidden = forbiddenConditions(setup.header);
+    return { ...verdict, grade, forbidden, par, added, id, proof, flaw: flaw?.meaning ?? null };
   }
 }

@@ -58,6 +58,12 @@ it('commands added to a library challenge count as moves, as they do for synod g
   expect(await card()).toMatch(/Solved, at par.*8 commands of this file.*Moves 8/);
 });
 
+it('a goal with `never` is worded as a ban, and one about a node called Never is not', async () => {
+  const challenge = { ...LATE_ACCEPT.challenge, goal: ['Never accepts red', 'never Bob accepts blue', 'blue chosen'] };
+  await openFile('names.yaml', JSON.stringify({ ...LATE_ACCEPT, names: ['Never', 'Bob', 'Cy'], challenge }));
+  expect(await card()).toMatch(/open: Never accepts red.*open: must not happen: Bob accepts blue.*open: blue chosen/);
+});
+
 it('a released solution is held against the corrected par', async () => {
   await openFile('old.synod', released('solutions/read-the-past/par.synod'));
   expect(await card()).toMatch(/Solved, 1 over par.*Moves 2.*Par 1/);
