@@ -59,7 +59,7 @@ const TIME = String.raw`(\.?\d[\d., ]*[a-zµ\u03bc]+(?: ?\d[\d.,]* ?[a-z]+)?)`;
 
 const singleSpaced = (text: string): string => text.trim().replace(/\s+/g, ' ');
 
-/** Returns what follows the keyword `never`, as written, or `null` for another form. A node may be called Never. */
+/** Returns `two values` for `never two values`; `null` for other forms, such as a fact about a node called Never. */
 export function readForbidden(given: string, vocabulary: ConditionVocabulary): string | null {
   const text = singleSpaced(given);
   return NEVER.test(withIds(text, vocabulary)) ? (NEVER.exec(text)?.[1] ?? null) : null;

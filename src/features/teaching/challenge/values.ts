@@ -111,7 +111,7 @@ export function writtenGoals(header: ChallengeHeader): Goal[] {
   return header.challenge.goal.map((text) => readGoal(text, vocabularyOf(header)));
 }
 
-/** Returns, for each part of the goal, the condition that its `never` forbids, or `null`. */
+/** Returns what each part of the goal forbids: `two values` for `never two values`, and `null` without `never`. */
 export function forbiddenConditions(header: ChallengeHeader): (string | null)[] {
   return header.challenge.goal.map((text) => readForbidden(text, vocabularyOf(header)));
 }

@@ -57,7 +57,7 @@ export function withWarnings<T extends Grade | ChallengeVerdict>(result: T, warn
 export interface ChallengeStatus extends ChallengeVerdict {
   /** What `synod grade` gives the run if it is saved now. */
   readonly grade: Grade;
-  /** For each part of the goal, the condition that its `never` forbids, or `null`. */
+  /** What each part of the goal forbids: `two values` for `never two values`, and `null` without `never`. */
   readonly forbidden: readonly (string | null)[];
   /** The library may have corrected the par that the run was saved with. */
   readonly par: number;

@@ -76,7 +76,7 @@ describe.each(sample(SHAPES, 2))('with %s', SLOW, (_, shape) => {
   });
 });
 
-it('a round that is saved after its prepare passes', SLOW, () => {
+it('a proposer that sends prepare before it saves its round passes every classic trace', SLOW, () => {
   expect(tested(HARMLESS).report.traces!.filter(({ state }) => state !== 'passed')).toEqual([]);
 });
 
