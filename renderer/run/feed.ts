@@ -48,6 +48,8 @@ export interface FeedState {
   /** Virtual time of the last frame, µs. */
   now: number;
   playback: Playback;
+  /** The number of the last frame; 0 before the run's first. */
+  frame: number;
   /** Incremented when the world changes. Many frames only advance the time. */
   version: number;
   jumps: number;
@@ -103,6 +105,7 @@ export function createFeed(options: FeedOptions): Feed {
     arrivals: [],
     now: 0,
     playback: { playing: false, speed: 1 },
+    frame: 0,
     version: 0,
     jumps: 0,
     viewsPending: false,
@@ -192,6 +195,7 @@ export function createFeed(options: FeedOptions): Feed {
     awaitingSnapshot = false;
     state.now = frame.now;
     state.playback = frame.playback;
+    state.frame = frame.frame;
     return true;
   }
 
@@ -236,6 +240,7 @@ export function createFeed(options: FeedOptions): Feed {
     state.losses.length = state.arrivals.length = 0;
     state.now = 0;
     state.playback = session.playback;
+    state.frame = 0;
     state.version++;
     unacknowledged = 0;
     awaitingSnapshot = false;

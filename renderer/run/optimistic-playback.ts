@@ -12,7 +12,11 @@ export class OptimisticPlayback {
    */
   #unanswered = 0;
   #heard = false;
-  #violations = 0;
+  /**
+   * The last frame that may predate the requests. A later one is right even if it contradicts them: a run can pause
+   * again, at a question or a violation, before any frame has shown it playing.
+   */
+  #lastStale = Infinity;
 
   /** Records a requested change. A call to `onReply` must follow. */
   request(change: Partial<Playback>): void {
@@ -23,35 +27,37 @@ export class OptimisticPlayback {
 
   /**
    * Records the reply to a request.
+   * @param lastStale the last frame that may predate the change; `null` if the request failed
    * @returns whether the caller must reapply the last reported state itself, because a paused run sends no more frames
    */
-  onReply(done: boolean): boolean {
+  onReply(lastStale: number | null): boolean {
     this.#unanswered--;
-    if (!done) this.forget();
-    return !done || this.#heard;
+    if (lastStale === null) this.forget();
+    else this.#lastStale = lastStale;
+    return lastStale === null || this.#heard;
   }
 
-  /**
-   * Records a frame. If a new violation has paused the run, a pending request to play is dropped, because no frame will
-   * confirm it.
-   */
-  onFrame({ playing }: Playback, violations: number): void {
-    if (violations > this.#violations && !playing && this.#asked.playing === true) delete this.#asked.playing;
-    this.#violations = violations;
+  onFrame(): void {
     this.#heard = true;
   }
 
   expectPause(): void {
     this.#asked.playing = false;
+    // Frames of the playing run may still be in flight.
+    this.#lastStale = Infinity;
   }
 
   forget(): void {
     this.#asked = {};
   }
 
-  /** Returns `reported` overlaid with the pending changes, and drops those that it confirms. */
-  overlay(reported: Playback): Playback {
+  /**
+   * Returns `reported` overlaid with the pending changes, and drops those that it confirms or outdates.
+   * @param frame the number of the frame that reported it
+   */
+  overlay(reported: Playback, frame: number): Playback {
     if (this.#unanswered === 0) {
+      if (frame > this.#lastStale) this.forget();
       if (this.#asked.playing === reported.playing) delete this.#asked.playing;
       if (this.#asked.speed === reported.speed) delete this.#asked.speed;
     }

@@ -87,8 +87,8 @@ export const useRun = defineStore('run', () => {
         past.value = null;
         clock.reset();
       }
-      asked.onFrame(state.playback, state.world?.violations.length ?? 0);
-      setPlaybackShown(state.playback);
+      asked.onFrame();
+      setPlaybackShown(state);
       clock.sample(state.now, state.playback, performance.now());
       paintedVersion.value = state.version;
       // In a paused run, show the effect of a step or command immediately.
@@ -108,7 +108,7 @@ export const useRun = defineStore('run', () => {
         liveSeq.value = liveChosen.value = liveNow.value = changes.value = 0;
         show();
       }
-      setPlaybackShown(state.playback);
+      setPlaybackShown(state);
     },
     onNews: (state) => {
       if (!isSameInfo(session.value, state.session)) session.value = state.session;
@@ -203,8 +203,8 @@ export const useRun = defineStore('run', () => {
     return shown !== null && shown.at < shown.splitUntil && shown.splitUntil < now;
   }
 
-  function setPlaybackShown(told: Playback): void {
-    const next = asked.overlay(told);
+  function setPlaybackShown(told: FeedState): void {
+    const next = asked.overlay(told.playback, told.frame);
     const shown = playback.value;
     // Most frames repeat the same playback; avoid triggering its dependents.
     if (next.playing !== shown.playing || next.speed !== shown.speed) playback.value = next;
@@ -343,12 +343,12 @@ export const useRun = defineStore('run', () => {
     }
     const { until: _, ...change } = patch;
     asked.request(change);
-    setPlaybackShown(feed.state.playback);
+    setPlaybackShown(feed.state);
     const answer = await withErrorToast(
       patch.speed !== undefined ? 'Change the speed' : patch.playing === true ? 'Play' : 'Pause',
       bridge.request('playback:set', patch),
     );
-    if (asked.onReply(answer.ok)) setPlaybackShown(feed.state.playback);
+    if (asked.onReply(answer.ok ? answer.value : null)) setPlaybackShown(feed.state);
   }
 
   /** Pauses, then runs one node step or network event; with `hidden` message kinds, up to the next that shows. */
@@ -383,7 +383,7 @@ export const useRun = defineStore('run', () => {
     leaveLive();
     past.value = moment;
     if (!isRecording.value) asked.expectPause();
-    setPlaybackShown(feed.state.playback);
+    setPlaybackShown(feed.state);
     show();
   }
 

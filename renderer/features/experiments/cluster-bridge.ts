@@ -26,8 +26,10 @@ export function clusterBridge(main: SynodBridge, cluster: number, host: ClusterB
         if (done.ok) host.followed(done.value);
         return done;
       }
-      case 'playback:set':
-        return main.request('compare:playback', argument as WindowArgument<'playback:set'>);
+      case 'playback:set': {
+        const done = await main.request('compare:playback', argument as WindowArgument<'playback:set'>);
+        return done.ok ? { ok: true, value: done.value.find((last) => last.cluster === cluster)?.frame ?? 0 } : done;
+      }
       case 'playback:step':
         return main.request('compare:step', { which: argument === undefined ? 'next' : 'due' });
       case 'frame:acknowledge':

@@ -274,7 +274,8 @@ export interface CoreResults extends StepsResults {
   'session:new': SessionInfo;
   'session:command': CommandPlace;
   'session:commands': CommandPlace;
-  'playback:set': null;
+  /** The number of the last frame that may predate the change. */
+  'playback:set': number;
   'playback:step': null;
   /** The virtual time reached, µs. */
   'playback:advance': number;

@@ -247,7 +247,8 @@ export class ClusterService {
     return place;
   }
 
-  async setPlayback(change: CoreArgument<'playback:set'>): Promise<null> {
+  /** @returns the number of the last frame that may predate the change */
+  async setPlayback(change: CoreArgument<'playback:set'>): Promise<number> {
     const session = await (change.playing === true ? this.#sessionWithConsent() : this.#current());
     const { playing = session.playback.playing, speed = session.playback.speed } = change;
     // Pass the times of the notes' questions to the router thread, so that it pauses there. The window would react too
@@ -255,7 +256,7 @@ export class ClusterService {
     const questions = this.document.tree.notes.flatMap(({ at, answers }) => (answers === undefined ? [] : at));
     if (change.playing !== undefined) this.#playsUntil = change.until === undefined ? [] : [change.until];
     await session.setPlayback({ playing, speed }, [...questions, ...this.#playsUntil]);
-    return null;
+    return session.lastFrame;
   }
 
   async step(due = false, hidden?: readonly number[]): Promise<null> {

@@ -78,6 +78,8 @@ export class RunSession {
   /** The past moment on screen, for a live page's bookmark. */
   pastSeq: number | undefined;
   playback: Playback;
+  /** The number of the latest frame; 0 before the first. */
+  lastFrame = 0;
   /** Why the run is read-only, in one sentence; empty if it may continue. */
   readonly readOnly: string;
   /** For a read-only run, the number of events known to match the original. */
@@ -118,6 +120,7 @@ export class RunSession {
     this.recording = programOf(this.header) && new Recording(this, start.launch ?? null, parts.isResumed === true);
     this.cluster.onFrame = (frame) => {
       this.playback = frame.playback;
+      this.lastFrame = frame.frame;
       this.onFrame(frame);
       if (frame.now >= this.#scenarioEnd) void this.#warnOfWaiting();
     };

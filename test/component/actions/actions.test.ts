@@ -116,17 +116,20 @@ describe('keyboard', () => {
     await on.run.setPlayback({ speed: 2 });
     await settled();
     const { playback } = on.bridge;
+    let lastStale = 0;
     let answer = (): void => {};
     const answered = new Promise<void>((resolve) => (answer = resolve));
     const ask = vi.spyOn(on.bridge, 'request').mockImplementation(async () => {
       await answered;
-      return { ok: true, value: null as never };
+      return { ok: true, value: lastStale as never };
     });
     const asked = on.run.setPlayback({ speed: 1 });
     expect(on.run.speed).toBe(1);
     for (const speed of [1, 2]) {
       on.bridge.playback = { ...playback, speed };
-      on.bridge.emit('frame', on.bridge.frame());
+      const frame = on.bridge.frame();
+      lastStale = frame.frame;
+      on.bridge.emit('frame', frame);
       await settled();
       expect(on.run.speed).toBe(1);
     }
@@ -140,21 +143,43 @@ describe('keyboard', () => {
     const { bridge } = on;
     const frames = vi.spyOn(bridge, 'emit').mockImplementation(() => {});
     await on.run.setPlayback({ speed: 2 });
-    const asked = on.run.setPlayback({ speed: 1 });
+    const late = frames.mock.calls.findLast(([channel]) => channel === 'frame')!;
+    await on.run.setPlayback({ speed: 1 });
     frames.mockRestore();
-    bridge.playback = { ...bridge.playback, speed: 2 };
-    bridge.emit('frame', bridge.frame());
+    expect(late[1]).toMatchObject({ playback: { speed: 2 } });
+    bridge.emit(...late);
     await settled();
     expect(on.run.speed).toBe(1);
-    await asked;
   });
+
+  it.each(['before', 'after'])(
+    'a run that pauses before any frame shows it playing is paused, if that frame arrives %s the reply to Play',
+    async (order) => {
+      const { bridge, run } = on;
+      await run.setPlayback({ playing: false });
+      await settled();
+      const frames = vi.spyOn(bridge, 'emit').mockImplementation(() => {});
+      const reply = await bridge.request('playback:set', { playing: true });
+      frames.mockRestore();
+      const { promise, resolve } = Promise.withResolvers<typeof reply>();
+      vi.spyOn(bridge, 'request').mockReturnValueOnce(promise);
+      const asked = run.setPlayback({ playing: true });
+      if (order === 'after') await Promise.all([resolve(reply), asked]);
+      expect(run.playing).toBe(true);
+      await bridge.request('playback:advance', { by: 1000 });
+      await settled();
+      resolve(reply);
+      await asked;
+      expect(run.playing).toBe(false);
+    },
+  );
 
   it('playback follows the main process again when a frame arrived before the reply', async () => {
     const { bridge } = on;
     let answer = (): void => {};
     const ask = vi
       .spyOn(bridge, 'request')
-      .mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: null as never }))));
+      .mockReturnValue(new Promise((resolve) => (answer = () => resolve({ ok: true, value: 0 as never }))));
     const asked = on.run.setPlayback({ playing: false });
     ask.mockRestore();
     await bridge.request('playback:set', { playing: false });

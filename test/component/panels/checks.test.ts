@@ -172,11 +172,12 @@ describe('the Checks panel', () => {
 
   it('playback shows as paused when a check fails before a frame has confirmed Play', async () => {
     const on = await disagreement();
-    const ask = vi.spyOn(on.bridge, 'request').mockResolvedValue({ ok: true, value: null as never });
+    const stale = on.bridge.frame();
+    const ask = vi.spyOn(on.bridge, 'request').mockResolvedValue({ ok: true, value: stale.frame as never });
     await on.run.setPlayback({ playing: true });
     ask.mockRestore();
-    on.bridge.playback = { ...on.bridge.playback, playing: false };
-    on.bridge.emit('frame', on.bridge.frame());
+    expect(stale.playback.playing).toBe(false);
+    on.bridge.emit('frame', stale);
     await settled();
     expect(on.run.playing).toBe(true);
     await play(on, 6 * SECOND);

@@ -6,7 +6,13 @@ import { SPEED_MAX, SPEED_MIN, type SessionInfo } from '#cluster/events/frames.t
 import { noteSchema, RUN_NOTES_MAX, type RunNote } from '#cluster/run-file/notes.ts';
 import { clientCountSchema, nodeCountSchema, seedSchema } from '#cluster/setup/run.ts';
 import type { World } from '#cluster/world/world.ts';
-import type { ComparisonEdit, ClusterFrame, ComparisonStatus, ComparedCommandResult } from '../compare/live.ts';
+import type {
+  ComparisonEdit,
+  ClusterFrame,
+  ComparisonStatus,
+  ComparedCommandResult,
+  FrameNumber,
+} from '../compare/live.ts';
 import { comparedListSchema, COMPARED_MAX, COMPARED_MIN } from '#scenario/comparisons/compared.ts';
 import { deploymentShape } from '#cluster/setup/deployment.ts';
 import { advanceSchema, clusterSchema, playbackSchema } from '#session/contract/schemas.ts';
@@ -104,7 +110,8 @@ export interface CompareResults {
   'compare:story': ComparisonInfo | null;
   'compare:state': ComparisonInfo | null;
   'compare:command': ComparedCommandResult;
-  'compare:playback': null;
+  /** Each cluster's last frame that may predate the change. */
+  'compare:playback': readonly FrameNumber[];
   'compare:step': null;
   /** The virtual time reached, µs. */
   'compare:advance': number;

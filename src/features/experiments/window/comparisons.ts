@@ -15,7 +15,7 @@ import type { StagePlaces } from '#cluster/run-file/stage.ts';
 import { createHeader } from '#cluster/setup/run.ts';
 import { comparisonStories } from '#scenario/comparisons/comparison-stories.ts';
 import type { LiveData } from './serve-comparison.ts';
-import type { ComparedCommandResult, ComparisonEdit, FrameNumber } from '../compare/live.ts';
+import type { ComparedCommandResult, ComparisonEdit, FrameNumber, LiveRequests } from '../compare/live.ts';
 import type { ComparedStart } from '../compare/run/cluster.ts';
 import { sharedExpectations, comparisonStartOf, type ComparisonStart } from '../compare/run/start.ts';
 import { completeNetwork } from '#cluster/network/settings.ts';
@@ -308,6 +308,13 @@ export class Comparisons {
   setPlaces(cluster: number, places: StagePlaces): null {
     this.#open?.setPlaces(cluster, places);
     return null;
+  }
+
+  /** @returns each cluster's last frame that may predate the change */
+  async setPlayback(change: LiveRequests['playback']['argument']): Promise<FrameNumber[]> {
+    const { thread } = this.document;
+    await thread.ask('playback', change);
+    return thread.lastFrames;
   }
 
   acknowledge(frames: readonly FrameNumber[]): null {

@@ -66,7 +66,7 @@ function handlersOf(
     'compare:state': () => comparisons.state,
     'compare:command': (what) => comparisons.command(what),
     'compare:playback': ({ playing, speed, until }) =>
-      comparisons.thread.ask('playback', {
+      comparisons.setPlayback({
         ...(playing !== undefined && { playing }),
         ...(speed !== undefined && { speed }),
         ...(until !== undefined && { until }),

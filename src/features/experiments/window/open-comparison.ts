@@ -13,7 +13,7 @@ import { ComparisonJournal } from '#session/files/comparison-journal.ts';
 import { proofSummaryOf } from '#protocols/proofs.ts';
 import { writtenExpectations } from '#scenario/run-file.ts';
 import { UNTIL_DEFAULT } from '../sweep/limits.ts';
-import type { ComparisonThread } from './comparison-thread.ts';
+import type { ResumingComparison } from './resuming-comparison.ts';
 import { Document, type DocumentFile } from '#session/files/document.ts';
 import type { TaskControl } from '#session/tasks.ts';
 import type { JournalStore } from '#session/files/journal-store.ts';
@@ -32,7 +32,7 @@ export interface OpenComparisonOptions extends Omit<ComparisonStart, 'seed' | 'u
 interface OpenComparisonDeps {
   readonly comparison: number;
   readonly playback: Playback;
-  readonly thread: ComparisonThread;
+  readonly thread: ResumingComparison;
   readonly journals: JournalStore;
   readonly version: string;
   onProblem(problem: MainProblem): void;
@@ -43,7 +43,7 @@ interface OpenComparisonDeps {
 export class OpenComparison extends Document<ComparisonFile> {
   readonly begin: OpenComparisonOptions;
   readonly starts: readonly ComparedStart[];
-  readonly thread: ComparisonThread;
+  readonly thread: ResumingComparison;
   readonly #journal: ComparisonJournal;
   /** The positions of each cluster's islands on the stage. */
   readonly #places: StagePlaces[];

@@ -53,6 +53,10 @@ export class ResumingComparison implements ComparisonThread {
 
   ask: ComparisonThread['ask'] = (type, argument) => this.#ask({ type, argument } as LiveRequest) as Promise<never>;
 
+  get lastFrames(): FrameNumber[] {
+    return [...this.#frames].map(([cluster, { frame }]) => ({ cluster, frame }));
+  }
+
   acknowledge(frames: readonly FrameNumber[]): void {
     if (!this.#isHalted) this.#thread.acknowledge(frames);
   }

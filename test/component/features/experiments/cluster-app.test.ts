@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { createClusterApp } from '#renderer/features/experiments/cluster-app.ts';
 import { clusterBridge, NEEDS_SINGLE_RUN } from '#renderer/features/experiments/cluster-bridge.ts';
 import { InlineBridge } from '../../support/harness.ts';
-import { clear, scene, settled } from '../../support/mounting.ts';
+import { advanceClock, clear, scene, settled } from '../../support/mounting.ts';
 
 type Scope = ReturnType<typeof createClusterApp>;
 
@@ -59,4 +59,22 @@ test('a request that needs a single run is refused with the topic that its pane 
   const { run, ui, bridge } = await scene();
   await run.withErrorToast('Undo', clusterBridge(bridge, 0, {} as never).request('session:undo'));
   expect(ui.toasts).toMatchObject([{ tone: 'refused', topic: NEEDS_SINGLE_RUN }]);
+});
+
+test("a stage's change of playback is answered with the last frame that its own cluster sent before it", async () => {
+  const { bridge } = await scene();
+  const sent = new Map<number, number>();
+  bridge.on('compared-frames', ({ frames }) => frames.forEach(({ cluster, frame }) => sent.set(cluster, frame.frame)));
+  const clusters = [{ protocol: 'paxos' }, { protocol: 'raft' }];
+  await bridge.request('compare:new', { clusters, nodes: 3, seed: 1, network: {}, paused: true });
+  const stages = clusters.map((_, cluster) => clusterBridge(bridge, cluster, {} as never));
+  // A stage that attaches later has had fewer frames.
+  for (const stage of stages) {
+    await stage.request('session:attach', undefined);
+    await advanceClock(200);
+    bridge.compared!.live.turn();
+  }
+  expect(new Set(sent.values()).size).toBe(2);
+  for (const [cluster, stage] of stages.entries())
+    expect(await stage.request('playback:set', { playing: true })).toEqual({ ok: true, value: sent.get(cluster) });
 });

@@ -51,7 +51,7 @@ test('there is one listener per channel of the contract', () => {
 
 test('valid requests are carried out', async () => {
   expect(await ask('session:command', { type: 'crash', node: 1 })).toEqual({ ok: true, value: { at: 0, seq: 0 } });
-  expect(await ask('playback:set', { speed: 'max' })).toEqual({ ok: true, value: null });
+  expect(await ask('playback:set', { speed: 'max' })).toEqual({ ok: true, value: 0 });
   expect(await ask('session:new', { nodes: 2, seed: 5 })).toMatchObject({ ok: true, value: { run: 2 } });
 });
 

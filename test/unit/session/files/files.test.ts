@@ -261,7 +261,8 @@ test('a run whose replay differs from its file is read-only', async () => {
   await expect(service.command(crash(1))).rejects.toThrow(info.readOnly);
   await expect(service.fork({ run: info.run, seq: 3 })).rejects.toThrow(info.readOnly);
   await expect(files.save(true)).rejects.toThrow('this run is read-only');
-  expect(await service.setPlayback({ speed: 2 })).toBeNull();
+  await service.setPlayback({ speed: 2 });
+  expect((await service.info()).playback.speed).toBe(2);
   expect((await service.seek({ run: info.run, seq: 3, before: 3, after: 3 })).seq).toBe(3);
   expect(world.journals).toHaveLength(1);
 });
