@@ -250,12 +250,13 @@ export class ClusterService {
   /** @returns the number of the last frame that may predate the change */
   async setPlayback(change: CoreArgument<'playback:set'>): Promise<number> {
     const session = await (change.playing === true ? this.#sessionWithConsent() : this.#current());
-    const { playing = session.playback.playing, speed = session.playback.speed } = change;
+    const { playing, speed } = change;
     // Pass the times of the notes' questions to the router thread, so that it pauses there. The window would react too
     // late: a fast run would already have shown the answer.
     const questions = this.document.tree.notes.flatMap(({ at, answers }) => (answers === undefined ? [] : at));
     if (change.playing !== undefined) this.#playsUntil = change.until === undefined ? [] : [change.until];
-    await session.setPlayback({ playing, speed }, [...questions, ...this.#playsUntil]);
+    const given = { ...(playing !== undefined && { playing }), ...(speed !== undefined && { speed }) };
+    await session.setPlayback(given, [...questions, ...this.#playsUntil]);
     return session.lastFrame;
   }
 

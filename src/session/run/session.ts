@@ -332,15 +332,16 @@ export class RunSession {
     return this.cluster.command(command, rest);
   }
 
-  async setPlayback(playback: Playback, stops: readonly number[] = []): Promise<void> {
-    if (playback.playing) this.assertCanContinue();
+  /** Pass only what changes: `playback` lags behind the cluster, so copying from it would undo a change under way. */
+  async setPlayback(change: Partial<Playback>, stops: readonly number[] = []): Promise<void> {
+    if (change.playing) this.assertCanContinue();
     if (this.recording?.isRealTime) {
-      if (!playback.playing) assertSupported(this.header, 'pause');
-      if (playback.speed !== 1) assertSupported(this.header, 'speed');
+      if (change.playing === false) assertSupported(this.header, 'pause');
+      if ((change.speed ?? 1) !== 1) assertSupported(this.header, 'speed');
       return;
     }
-    await this.cluster.setPlayback(playback, stops);
-    this.playback = playback;
+    await this.cluster.setPlayback(change, stops);
+    this.playback = { ...this.playback, ...change };
   }
 
   /** Pauses and runs one node step or network event; with `due`, everything due at this instant. */
@@ -361,7 +362,7 @@ export class RunSession {
   /** Pauses the run, unless it follows the real clock. */
   async pause(): Promise<void> {
     if ((this.playback.playing || this.cluster.failure !== null) && !this.recording?.isRealTime)
-      await this.setPlayback({ ...this.playback, playing: false });
+      await this.setPlayback({ playing: false });
   }
 
   /**

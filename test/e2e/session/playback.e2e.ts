@@ -16,3 +16,22 @@ test('a run that pauses again right after Play shows as paused @slow', async ({ 
     await expect(button).toHaveAccessibleName('Play');
   }
 });
+
+test('Play or Pause and a change of speed do not undo each other when they are sent together @slow', async ({
+  synod,
+}) => {
+  for (const [playing, speed] of [
+    [true, 2],
+    [false, 4],
+    [true, 8],
+    [false, 1],
+  ] as const) {
+    await synod.page.evaluate(
+      (changes) => Promise.all(changes.map((change) => window.synod.request('playback:set', change))),
+      [{ playing }, { speed }],
+    );
+    await expect(synod.page.getByRole('button', { name: `Speed: ${speed}×` })).toBeVisible();
+    await expect(synod.page.locator('[data-action="play-pause"]')).toHaveAccessibleName(playing ? 'Pause' : 'Play');
+    expect((await synod.request('session:info', undefined))!.playback).toEqual({ playing, speed });
+  }
+});
