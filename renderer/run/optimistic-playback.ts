@@ -13,10 +13,10 @@ export class OptimisticPlayback {
   #unanswered = 0;
   #heard = false;
   /**
-   * The last frame that may predate the requests. A later one is right even if it contradicts them: a run can pause
-   * again, at a question or a violation, before any frame has shown it playing.
+   * The last frame that may predate the requests, if known. An earlier one confirms nothing. A later one is right even
+   * if it contradicts them: a run can pause again, such as at a violation, before any frame has shown it playing.
    */
-  #lastStale = Infinity;
+  #lastStale: number | null = null;
 
   /** Records a requested change. A call to `onReply` must follow. */
   request(change: Partial<Playback>): void {
@@ -44,7 +44,7 @@ export class OptimisticPlayback {
   expectPause(): void {
     this.#asked.playing = false;
     // Frames of the playing run may still be in flight.
-    this.#lastStale = Infinity;
+    this.#lastStale = null;
   }
 
   forget(): void {
@@ -56,8 +56,9 @@ export class OptimisticPlayback {
    * @param frame the number of the frame that reported it
    */
   overlay(reported: Playback, frame: number): Playback {
-    if (this.#unanswered === 0) {
-      if (frame > this.#lastStale) this.forget();
+    const lastStale = this.#lastStale ?? frame;
+    if (this.#unanswered === 0 && frame >= lastStale) {
+      if (frame > lastStale) this.forget();
       if (this.#asked.playing === reported.playing) delete this.#asked.playing;
       if (this.#asked.speed === reported.speed) delete this.#asked.speed;
     }

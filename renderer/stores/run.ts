@@ -72,6 +72,8 @@ export const useRun = defineStore('run', () => {
   let shownVersion = -1;
   /** Whether the run was playing when the user entered the past. */
   let wasPlaying = false;
+  /** Whether a restart that is under way will play. A step or a pause in the meantime cancels that. */
+  let playsAfterRestart = false;
   /** The run that the latest fork began, until its first command. That command begins a line of its own. */
   let freshRun: number | null = null;
   /** In the past, if `step` is the run's next step anyway, moves on to it without forking and returns true. */
@@ -336,7 +338,7 @@ export const useRun = defineStore('run', () => {
    */
   async function setPlayback(patch: WindowArgument<'playback:set'>): Promise<void> {
     if (patch.playing === true) showLive();
-    if (patch.playing !== undefined) wasPlaying = false;
+    if (patch.playing !== undefined) wasPlaying = playsAfterRestart = false;
     if (isWallClock.value) {
       replaySpeed.value = patch.speed ?? replaySpeed.value;
       return;
@@ -353,8 +355,9 @@ export const useRun = defineStore('run', () => {
 
   /** Pauses, then runs one node step or network event; with `hidden` message kinds, up to the next that shows. */
   async function step(hidden?: number[]): Promise<void> {
-    asked.forget();
-    wasPlaying = false;
+    // The step pauses by itself, but the next key press must already see the pause.
+    if (playing.value) void setPlayback({ playing: false });
+    wasPlaying = playsAfterRestart = false;
     await withErrorToast('Step', bridge.request('playback:step', hidden && { hidden }));
   }
 
@@ -412,8 +415,9 @@ export const useRun = defineStore('run', () => {
 
   /** Restarts the run in a new branch, without the user's commands. */
   async function restart(): Promise<boolean> {
+    playsAfterRestart = true;
     const begun = await forkAt('Restart the run', 0);
-    if (begun) await setPlayback({ playing: true });
+    if (begun && playsAfterRestart) await setPlayback({ playing: true });
     return begun;
   }
 

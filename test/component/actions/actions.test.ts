@@ -203,6 +203,39 @@ describe('keyboard', () => {
     expect([on.run.past, on.run.playing]).toEqual([null, false]);
   });
 
+  it('late frames of earlier presses of Play and Pause do not change what the next press does', async () => {
+    const { bridge, run } = on;
+    const frames = vi.spyOn(bridge, 'emit').mockImplementation(() => {});
+    for (const playing of [true, false, true]) await run.setPlayback({ playing });
+    const late = frames.mock.calls.filter(([channel]) => channel === 'frame');
+    frames.mockRestore();
+    expect(late).toHaveLength(3);
+    for (const message of late) {
+      bridge.emit(...message);
+      await settled();
+      expect(run.playing).toBe(true);
+    }
+  });
+
+  it('Space right after a step of a playing run plays on', async () => {
+    await on.run.setPlayback({ playing: true });
+    await settled();
+    press('.');
+    press(' ');
+    await settled();
+    expect([on.run.playing, on.bridge.playback.playing]).toEqual([true, true]);
+  });
+
+  it('a run that starts again plays, unless a step was taken meanwhile', async () => {
+    const { bridge, run } = on;
+    await Promise.all([run.restart(), run.step()]);
+    await settled();
+    expect([run.playing, bridge.playback.playing]).toEqual([false, false]);
+    await run.restart();
+    await settled();
+    expect([run.playing, bridge.playback.playing]).toEqual([true, true]);
+  });
+
   it('a refused speed change is rolled back', async () => {
     await on.run.setPlayback({ speed: 1000 });
     expect(on.run.speed).toBe(1);
