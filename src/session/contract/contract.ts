@@ -274,7 +274,7 @@ export interface CoreResults extends StepsResults {
   'session:new': SessionInfo;
   'session:command': CommandPlace;
   'session:commands': CommandPlace;
-  /** The number of the last frame that may predate the change. */
+  /** The number of the last frame sent so far. The window trusts later frames, which show the result of the change. */
   'playback:set': number;
   'playback:step': null;
   /** The virtual time reached, µs. */

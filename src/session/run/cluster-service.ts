@@ -247,7 +247,7 @@ export class ClusterService {
     return place;
   }
 
-  /** @returns the number of the last frame that may predate the change */
+  /** @returns the number of the last frame sent so far. Every later frame shows the result of the change. */
   async setPlayback(change: CoreArgument<'playback:set'>): Promise<number> {
     const session = await (change.playing === true ? this.#sessionWithConsent() : this.#current());
     const { playing, speed } = change;

@@ -110,7 +110,7 @@ export interface CompareResults {
   'compare:story': ComparisonInfo | null;
   'compare:state': ComparisonInfo | null;
   'compare:command': ComparedCommandResult;
-  /** Each cluster's last frame that may predate the change. */
+  /** Each cluster's last frame sent so far. The window trusts later frames, which show the result of the change. */
   'compare:playback': readonly FrameNumber[];
   'compare:step': null;
   /** The virtual time reached, µs. */

@@ -310,7 +310,7 @@ export class Comparisons {
     return null;
   }
 
-  /** @returns each cluster's last frame that may predate the change */
+  /** @returns each cluster's last frame sent so far. Every later frame shows the result of the change. */
   async setPlayback(change: LiveRequests['playback']['argument']): Promise<FrameNumber[]> {
     const { thread } = this.document;
     await thread.ask('playback', change);
